@@ -9,6 +9,7 @@ import io.kodama.feature.notifications.store.CallPushStore;
 import io.kodama.feature.notifications.store.CallPushStore.StopReason;
 import io.kodama.feature.notifications.store.DirectPushStore.DirectPush;
 import io.kodama.feature.notifications.store.DirectPushStore.IncomingCall;
+import io.kodama.feature.notifications.store.RequestNotice;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import java.time.Duration;
@@ -53,6 +54,9 @@ record DirectPushRenderer(MessageStore messages, UserStore users, PushConfig con
               null,
               new PushNotification.Cause.Test(push.id())));
     }
+    if (push.notice() == RequestNotice.SERIES_PAUSED) {
+      return Optional.of(pausedSeries(push, texts, lifetime));
+    }
     return messages.readRange(room, push.seq(), push.seq(), 1).stream()
         .filter(message -> !message.isDeleted())
         .findFirst()
@@ -96,6 +100,24 @@ record DirectPushRenderer(MessageStore messages, UserStore users, PushConfig con
         reason == null
             ? new PushNotification.Cause.Ring(call.id())
             : new PushNotification.Cause.RingStop(call.id(), reason));
+  }
+
+  private static PushNotification pausedSeries(
+      DirectPush push, NotificationTexts texts, Duration lifetime) {
+    return new PushNotification(
+        push.userId(),
+        push.deviceId(),
+        push.roomId(),
+        0,
+        1,
+        texts.reminderTitle(),
+        texts.language().text(RequestNotice.SERIES_PAUSED_TITLE),
+        true,
+        lifetime,
+        null,
+        null,
+        null,
+        new PushNotification.Cause.Reminder(push.id()));
   }
 
   private PushNotification reminder(

@@ -26,7 +26,8 @@ record DueMessageStore(Database database) {
   private static final Sql APPLY = Sql.of("apply_transitions");
 
   /**
-   * A waiting message whose time has come, or a sending one that is not known to be stored.
+   * A waiting message whose time has come, a sending one that is not known to be stored, or a
+   * paused series whose new owner has not been notified.
    *
    * @param draft null while it is waiting
    * @param appends how often the ingest log has confirmed the draft

@@ -47,6 +47,7 @@ import org.jspecify.annotations.Nullable;
 record ScheduledMessageSender(
     DueMessageStore store,
     SeriesTimer series,
+    SeriesHandover handover,
     IntakeCheck intake,
     MessageImages images,
     IngestLog log,
@@ -93,7 +94,8 @@ record ScheduledMessageSender(
   /** Returns the number of changed rows. */
   private int send(List<DueMessage> batch) {
     // Series go first, because a new occurrence cancels one that an outage has left waiting.
-    int advanced = batch.stream().filter(DueMessage::isSeries).mapToInt(this::advance).sum();
+    int advanced =
+        batch.stream().filter(DueMessage::isSeries).mapToInt(due -> advance(due) ? 1 : 0).sum();
     List<DueMessage> due = batch.stream().filter(each -> !each.isSeries()).toList();
     Set<MessageKey> stored =
         intake.stores().messages().findStoredKeys(due.stream().map(DueMessage::key).toList());
@@ -104,14 +106,22 @@ record ScheduledMessageSender(
     return advanced + apply(sent).size() + append(missing) + accept(missing);
   }
 
-  /** Returns the number of changed rows. */
-  private int advance(DueMessage due) {
-    if (!due.deactivated() && due.leftAt() == null) {
-      return series.advance(due.message()) ? 1 : 0;
+  /** Takes the next step of a due series, and returns whether a row changed. */
+  private boolean advance(DueMessage due) {
+    UserId user = due.key().userId();
+    boolean changed;
+    if (due.deactivated() || due.leftAt() != null) {
+      Code reason = due.deactivated() ? Code.DEACTIVATED : Code.NOT_FOUND;
+      changed = handover.handOver(user) || !apply(List.of(due.failed(reason.wireName()))).isEmpty();
+    } else if (due.message().state() == State.FAILED) {
+      changed = handover.announce(due.key().roomId(), user);
+    } else {
+      changed = series.advance(due.message());
     }
-    Code reason = due.deactivated() ? Code.DEACTIVATED : Code.NOT_FOUND;
-    return series.handOver(due.key().userId())
-        + apply(List.of(due.failed(reason.wireName()))).size();
+    if (changed) {
+      onChange.accept(user);
+    }
+    return changed;
   }
 
   /** A user's own message notifies nobody, so a note to self becomes a reminder that is due. */

@@ -10,6 +10,7 @@ import io.kodama.core.feature.Feature;
 import io.kodama.core.feature.UserDataExport;
 import io.kodama.feature.linkpreviews.LinkPreviewsFeature;
 import io.kodama.feature.linkpreviews.MessageImages;
+import io.kodama.feature.notifications.NotificationsFeature;
 import io.kodama.feature.saved.SavedMessagesFeature;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.ServerRole;
@@ -25,7 +26,7 @@ import java.util.function.Consumer;
  * Messages that users schedule for later, once or repeatedly. Every process with the API role sends
  * those that are due.
  */
-@DependsOn({LinkPreviewsFeature.class, SavedMessagesFeature.class})
+@DependsOn({LinkPreviewsFeature.class, NotificationsFeature.class, SavedMessagesFeature.class})
 public record ScheduledMessagesFeature(CoreServices core) implements Feature {
 
   public static final GatedFeature REPEAT =
@@ -48,6 +49,7 @@ public record ScheduledMessagesFeature(CoreServices core) implements Feature {
           new ScheduledMessageSender(
               new DueMessageStore(core.database()),
               series,
+              new SeriesHandover(core.database(), new NotificationsFeature(core).requestNotifier()),
               intake(),
               new MessageImages(core.stores(), core.ids()),
               core.adapters().ingest(),
@@ -91,7 +93,9 @@ public record ScheduledMessagesFeature(CoreServices core) implements Feature {
   @Override
   public List<Sql> userErasureStatements() {
     return List.of(
-        SeriesTimer.HAND_OVER, SeriesTimer.ERASE_PREVIOUS_AUTHOR, ScheduledMessageStore.ERASE_USER);
+        SeriesHandover.HAND_OVER,
+        SeriesHandover.ERASE_PREVIOUS_AUTHOR,
+        ScheduledMessageStore.ERASE_USER);
   }
 
   public MessageScheduler scheduler() throws StartupException {

@@ -88,31 +88,23 @@ public final class SeriesBody {
         .without(REPEAT);
   }
 
-  static List<UserId> assignees(ObjectNode body) {
-    return body.at("/request/assignee_ids")
-        .valueStream()
-        .flatMap(id -> UserId.parse(id.asText()).stream())
-        .toList();
-  }
-
   /**
-   * Replaces each assignee, and removes those without a replacement. If none is left, or an
-   * approval would need fewer approvers than its author chose, the message becomes a task for the
-   * author.
-   *
-   * @param author null for a bot, whose message then asks for nothing
+   * Replaces each assignee of an imported message, and removes those without a replacement. If none
+   * is left, or an approval would need fewer approvers than its author chose, the message becomes a
+   * task for the author.
    */
   public static void replaceAssignees(
-      ObjectNode body, Function<UserId, @Nullable UserId> replacement, @Nullable UserId author) {
+      ObjectNode body, Function<UserId, @Nullable UserId> replacement, UserId author) {
     if (body.get("request") instanceof ObjectNode request) {
-      List<UserId> chosen = assignees(body);
+      List<UserId> chosen =
+          request
+              .path("assignee_ids")
+              .valueStream()
+              .flatMap(id -> UserId.parse(id.asText()).stream())
+              .toList();
       List<UserId> kept = chosen.stream().map(replacement).filter(Objects::nonNull).toList();
       if (kept.size() < chosen.size()
           && (kept.isEmpty() || request.path("kind").asText().equals("approval"))) {
-        if (author == null) {
-          body.remove("request");
-          return;
-        }
         request.put("kind", "task");
         kept = List.of(author);
       }

@@ -16,13 +16,11 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,11 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SeriesTimer {
 
-  static final Sql HAND_OVER = Sql.of("hand_over_series");
-  static final Sql ERASE_PREVIOUS_AUTHOR = Sql.of("erase_previous_author");
-
   private static final Sql LOCK_DUE = Sql.of("lock_due_series");
-  private static final Sql LIST_AVAILABLE = Sql.of("list_available_assignees");
   private static final Sql INSERT_OCCURRENCE = Sql.of("insert_occurrence");
   private static final Sql CANCEL_OCCURRENCES = Sql.of("cancel_occurrences");
   private static final Sql MOVE = Sql.of("move_series");
@@ -66,7 +60,7 @@ final class SeriesTimer {
   private @Nullable DaysOff applied;
 
   /**
-   * @param onChange called with each user whose list of scheduled messages has changed
+   * @param onChange called with each user whose series {@link #applyDaysOff} has moved
    */
   SeriesTimer(Database database, Supplier<DaysOff> daysOff, Consumer<UserId> onChange) {
     this.database = database;
@@ -98,22 +92,17 @@ final class SeriesTimer {
   /** Returns false if the series is no longer due, or another process is advancing it. */
   synchronized boolean advance(ScheduledMessage due) {
     DaysOff current = daysOff.get();
-    boolean advanced =
-        database.transact(
-            "advance a series",
-            connection -> {
-              Optional<Series> series =
-                  LOCK_DUE
-                      .on(connection)
-                      .set("scheduled_id", due.id())
-                      .set("user_id", due.key().userId())
-                      .one(Series::read);
-              return series.isPresent() && advance(connection, series.get(), current);
-            });
-    if (advanced) {
-      onChange.accept(due.key().userId());
-    }
-    return advanced;
+    return database.transact(
+        "advance a series",
+        connection -> {
+          Optional<Series> series =
+              LOCK_DUE
+                  .on(connection)
+                  .set("scheduled_id", due.id())
+                  .set("user_id", due.key().userId())
+                  .one(Series::read);
+          return series.isPresent() && advance(connection, series.get(), current);
+        });
   }
 
   private static boolean advance(Connection connection, Series series, DaysOff daysOff)
@@ -136,22 +125,6 @@ final class SeriesTimer {
         "%s %s %s %s".formatted(key.clientId(), occurrence.date(), rule.time(), rule.zone());
     UUID clientId = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
     ObjectNode body = SeriesBody.occurrence(series, occurrence.at(), clientId);
-    List<UserId> assignees = SeriesBody.assignees(body);
-    if (!assignees.isEmpty()) {
-      List<UserId> available =
-          LIST_AVAILABLE
-              .on(connection)
-              .set("room_id", key.roomId())
-              .setLongs(
-                  "user_ids",
-                  Stream.concat(assignees.stream(), Stream.of(key.userId())).toList(),
-                  UserId::value)
-              .all(row -> new UserId(row.getLong(1)));
-      SeriesBody.replaceAssignees(
-          body,
-          user -> available.contains(user) ? user : null,
-          available.contains(key.userId()) ? key.userId() : null);
-    }
     cancelOccurrences(connection, series, clientId);
     INSERT_OCCURRENCE
         .on(connection)
@@ -184,17 +157,5 @@ final class SeriesTimer {
         .set("after", to.after())
         .set("last_date", to.lastDate() == null ? null : to.lastDate().toString())
         .updateAny();
-  }
-
-  /**
-   * Gives the series that their author can no longer send to another member of each room, who sees
-   * them as failed. A series stays with its author if there is no such member.
-   */
-  int handOver(UserId author) {
-    List<UserId> heirs =
-        database.query(HAND_OVER).set("user_id", author).all(row -> new UserId(row.getLong(1)));
-    heirs.stream().distinct().forEach(onChange);
-    onChange.accept(author);
-    return heirs.size();
   }
 }

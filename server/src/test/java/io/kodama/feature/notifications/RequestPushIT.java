@@ -13,13 +13,39 @@ import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.i18n.Languages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tests the push notifications of tasks and approvals. */
+/** Tests the push notifications of tasks, approvals and paused series. */
 class RequestPushIT {
+  @Test
+  void shouldOpenTheRoomOfAPausedSeries() {
+    try (NotifierFixture fixture = NotifierFixture.manual(Duration.ZERO, Duration.ZERO)) {
+      List<UserId> users = fixture.createUsers(2);
+      RoomId room = fixture.room(RoomType.GROUP, users);
+      fixture.database.transact(
+          "notify",
+          connection -> {
+            new RequestNotifier(Optional::empty, fixture::now)
+                .enqueuePausedSeries(connection, room, users.getFirst());
+            return true;
+          });
+
+      fixture.run(Duration.ofSeconds(1));
+
+      assertThat(fixture.service.sent)
+          .singleElement()
+          .returns(users.getFirst(), PushNotification::userId)
+          .returns(room, PushNotification::roomId)
+          .returns(
+              Languages.match("en").text(RequestNotice.SERIES_PAUSED_TITLE),
+              PushNotification::body);
+    }
+  }
+
   @Test
   void shouldWaitForTheEndOfAPauseAndDropWhatWasAnsweredMeanwhile() {
     try (NotifierFixture fixture = NotifierFixture.manual(Duration.ZERO, Duration.ZERO)) {

@@ -81,6 +81,26 @@ class RepeatingMessagesIT {
         .toList();
   }
 
+  private void giveOwnerAnAddress() {
+    fixture.execute(
+        """
+        UPDATE users SET email = username || '@example.com'
+        WHERE user_id IN (SELECT user_id FROM room_members WHERE room_id = :room_id AND role = 'owner')
+        """);
+  }
+
+  /** Returns the users for whom an email about a paused series is queued. */
+  private List<String> notifiedOfPause() {
+    return fixture
+        .api
+        .database
+        .query(
+            Sql.parse(
+                "SELECT user_id FROM missed_messages WHERE room_id = :room_id AND notice = 'series_paused'"))
+        .set("room_id", fixture.room)
+        .all(row -> row.getString(1));
+  }
+
   private Message onlyMessage() {
     List<Message> messages = fixture.api.messages.readRange(fixture.room, 1, 10, 10);
     assertThat(messages).hasSize(1);
@@ -220,42 +240,23 @@ class RepeatingMessagesIT {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"task", "approval"})
-  void shouldMoveTheDueDateAndSurviveAnAssigneeWhoLeft(String kind) {
-    ApiUser ben = fixture.api.createUser();
-    owner.put("/rooms/" + fixture.room + "/members/" + ben.id(), Map.of("role", "member"));
+  @Test
+  void shouldMoveTheDueDateAndKeepAnAssigneeWhoLeft() {
     String due = nextDay.plusDays(3).toString();
     create(
         Map.of(
             "request",
-            Map.of("kind", kind, "assignee_ids", List.of(ben.id(), owner.id()), "due_date", due)));
-    fixture.api.updateUser(ben, "deactivated", true);
+            Map.of("kind", "approval", "assignee_ids", List.of(owner.id()), "due_date", due)));
+    fixture.api.updateUser(owner, "deactivated", true);
     rewind(1);
     send();
 
     MessageRequest request = onlyMessage().extras().request();
-    assertThat(request.kind()).isEqualTo(MessageRequest.Kind.TASK);
+    assertThat(request.kind()).isEqualTo(MessageRequest.Kind.APPROVAL);
     assertThat(request.dueDate()).isEqualTo(nextDay.plusDays(2));
-    assertThat(request.assignees())
-        .extracting(MessageRequest.Assignee::userId)
-        .containsExactly(kind.equals("task") ? owner.userId() : ann.userId());
+    assertThat(request.assigneeIds()).containsExactly(owner.userId());
     assertThat(ann.get("/scheduled").json().at("/scheduled/0/request/due_date").asText())
         .isEqualTo(due);
-  }
-
-  @Test
-  void shouldSendTheTaskOfABotAsTextWhenItsAssigneeHasLeft() {
-    ApiUser bot = fixture.api.createBot("read", "write");
-    owner.put("/rooms/" + fixture.room + "/members/" + bot.id(), Map.of("role", "member"));
-    Map<String, ?> task = Map.of("kind", "task", "assignee_ids", List.of(ann.id()));
-    Map<String, Object> body = fixture.body(Map.of("repeat", daily, "request", task));
-    body.remove("send_at");
-    assertThat(bot.post("/scheduled", body).status()).isEqualTo(201);
-    fixture.api.updateUser(ann, "deactivated", true);
-    rewind(1);
-    send();
-    assertThat(onlyMessage().extras().request()).isNull();
   }
 
   @Test
@@ -297,6 +298,7 @@ class RepeatingMessagesIT {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void shouldPauseAndHandOverWhenTheAuthorIsGone(boolean deactivated) {
+    giveOwnerAnAddress();
     String id = create(Map.of());
     if (deactivated) {
       fixture.api.updateUser(ann, "deactivated", true);
@@ -308,6 +310,7 @@ class RepeatingMessagesIT {
 
     assertThat(fixture.history()).isEmpty();
     assertThat(fixture.notified).contains(owner.userId());
+    assertThat(notifiedOfPause()).containsExactly(owner.id());
     JsonNode handed = owner.get("/scheduled").json().at("/scheduled/0");
     assertThat(List.of("state", "reason", "previous_author_id", "content"))
         .map(field -> handed.path(field).asText())
@@ -324,6 +327,8 @@ class RepeatingMessagesIT {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void shouldHandOverWithoutTheTextOfAnErasedAuthor(boolean wasHandedOver) {
+    giveOwnerAnAddress();
+    create(Map.of());
     String path = "/scheduled/" + create(Map.of("content", "marker"));
     if (wasHandedOver) {
       fixture.api.updateUser(ann, "deactivated", true);
@@ -331,7 +336,9 @@ class RepeatingMessagesIT {
       send();
     }
     fixture.api.admin().delete("/admin/users/" + ann.id() + "?messages=keep");
+    send();
 
+    assertThat(notifiedOfPause()).containsExactly(owner.id());
     assertThat(owner.get("/scheduled").body()).contains("author_deleted").doesNotContain("marker");
     assertThat(owner.patch(path, Map.of()).status()).isEqualTo(422);
     assertThat(owner.patch(path, Map.of("content", "new")).text("state")).isEqualTo("waiting");

@@ -9,6 +9,7 @@ import io.kodama.core.api.CoreStores;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.Receipt;
 import io.kodama.feature.linkpreviews.MessageImages;
+import io.kodama.feature.notifications.store.RequestNotifier;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
@@ -18,11 +19,13 @@ import io.kodama.platform.ids.IdGenerator;
 import io.kodama.platform.ids.NodeNumber;
 import io.kodama.platform.jobs.TestJobs;
 import io.kodama.platform.telemetry.Metrics;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -90,6 +93,8 @@ final class ScheduledFixture implements IngestLog {
     new ScheduledMessageSender(
             new DueMessageStore(api.database),
             timer(),
+            new SeriesHandover(
+                api.database, new RequestNotifier(() -> Optional.of(Duration.ofDays(1)), clock)),
             new IntakeCheck(stores, clock, metrics.traces()),
             new MessageImages(stores, IDS),
             this,

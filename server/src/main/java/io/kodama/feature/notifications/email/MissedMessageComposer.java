@@ -4,9 +4,11 @@ import static io.kodama.platform.mail.EmailText.defuseLinks;
 
 import io.kodama.core.rest.Api;
 import io.kodama.core.user.UserStore;
+import io.kodama.feature.notifications.email.MissedMessageQueue.Entry;
 import io.kodama.feature.notifications.email.MissedMessageQueue.MissedMessage;
 import io.kodama.feature.notifications.email.MissedMessageQueue.RecipientLease;
 import io.kodama.feature.notifications.push.MessageSummaries;
+import io.kodama.feature.notifications.store.RequestNotice;
 import io.kodama.model.CodePoints;
 import io.kodama.model.Message;
 import io.kodama.model.i18n.TextKey;
@@ -31,6 +33,7 @@ public record MissedMessageComposer(
   private static final int MAX_QUOTE_LENGTH = 300;
 
   /**
+   * @param paused the rooms in which a paused series has passed to the recipient
    * @param read returns the whole message, or empty if it has been deleted meanwhile
    */
   Email compose(
@@ -38,6 +41,7 @@ public record MissedMessageComposer(
       String address,
       String language,
       List<MissedMessage> missed,
+      List<Entry> paused,
       Function<Message, Optional<Message>> read) {
     Translator texts = Languages.match(language);
     List<MissedMessage> listed =
@@ -50,6 +54,8 @@ public record MissedMessageComposer(
         MessageSummaries.load(
             listed.stream().map(MissedMessage::message).toList(), List.of(recipient.user()), users);
     List<String> paragraphs = new ArrayList<>();
+    String pausedTitle = texts.text(RequestNotice.SERIES_PAUSED_TITLE);
+    paused.forEach(entry -> paragraphs.add(paragraph(entry, pausedTitle)));
     for (MissedMessage next : listed) {
       Message message = next.message();
       boolean isQuoted = includesText && !message.extras().isMissedCall();
@@ -72,18 +78,17 @@ public record MissedMessageComposer(
             + recipient.unsubscribeToken();
     paragraphs.add("-- \n" + texts.text(TextKey.MISSED_FOOTER) + "\n" + unsubscribeUrl + "\n");
     String team = plain(teamName.get());
-    MissedMessage first = listed.getFirst();
     String subject =
-        missed.size() == 1
-            ? noticeTitle(first, recipient, texts)
+        switch (missed.size()) {
+          case 0 -> texts.text(TextKey.MISSED_SUBJECT_REQUEST, team, pausedTitle);
+          case 1 -> {
+            String author = plain(summaries.author(listed.getFirst().message()));
+            yield noticeTitle(listed.getFirst(), recipient, texts)
                 .map(title -> texts.text(TextKey.MISSED_SUBJECT_REQUEST, team, title))
-                .orElseGet(
-                    () ->
-                        texts.text(
-                            TextKey.MISSED_SUBJECT_FROM,
-                            team,
-                            plain(summaries.author(first.message()))))
-            : texts.text(TextKey.MISSED_SUBJECT_COUNT, team, missed.size());
+                .orElseGet(() -> texts.text(TextKey.MISSED_SUBJECT_FROM, team, author));
+          }
+          default -> texts.text(TextKey.MISSED_SUBJECT_COUNT, team, missed.size());
+        };
     return new Email(address, team, subject, String.join("\n\n", paragraphs), unsubscribeUrl);
   }
 
@@ -107,6 +112,11 @@ public record MissedMessageComposer(
     String thread = missed.threadSeq() == null ? "" : "/thread/" + missed.threadSeq();
     return "%s\n%s%s/r/%s%s/%s"
         .formatted(heading, quote, publicUrl, message.roomId(), thread, message.seq());
+  }
+
+  private String paragraph(Entry entry, String heading) {
+    String room = entry.roomName() == null ? "" : plain(entry.roomName()) + "\n";
+    return "%s\n%s%s/r/%s".formatted(heading, room, publicUrl, entry.range().roomId());
   }
 
   private static TextKey directHeading(Message message) {

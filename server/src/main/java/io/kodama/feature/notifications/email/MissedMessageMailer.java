@@ -203,12 +203,15 @@ public record MissedMessageMailer(
                     loadNotices(user, entries).stream())
                 .toList(),
             now);
-    if (missed.stream().allMatch(message -> message.entry().dueAt().isAfter(now))) {
+    List<Entry> paused = queue.filterPausedSeries(user, entries, now);
+    if (Stream.concat(missed.stream().map(MissedMessage::entry), paused.stream())
+        .allMatch(entry -> entry.dueAt().isAfter(now))) {
       queue.finish(
           lease, entries.stream().filter(entry -> !entry.dueAt().isAfter(now)).toList(), now);
       return null;
     }
-    Email email = composer.compose(lease, address, preferences.language(), missed, this::readWhole);
+    Email email =
+        composer.compose(lease, address, preferences.language(), missed, paused, this::readWhole);
     MailTransport.Outcome outcome = transport.send(email);
     switch (outcome) {
       case MailTransport.Outcome.Accepted() -> {
@@ -249,7 +252,7 @@ public record MissedMessageMailer(
     for (Entry entry : entries) {
       RequestNotice notice = entry.notice();
       Range range = entry.range();
-      if (notice != null) {
+      if (notice != null && notice != RequestNotice.SERIES_PAUSED) {
         read(new MessagePosition(range.roomId(), range.upTo()))
             .filter(message -> notice.title(message, user).isPresent())
             .ifPresent(message -> missed.put(range, new MissedMessage(entry, message.metadata())));

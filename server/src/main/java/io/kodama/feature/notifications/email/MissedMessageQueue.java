@@ -33,12 +33,13 @@ record MissedMessageQueue(Database database) {
   private static final Sql LEASE = Sql.of("lease_email_recipient");
   private static final Sql LIST = Sql.of("list_missed_messages");
   private static final Sql FILTER = Sql.of("filter_missed_messages");
+  private static final Sql FILTER_PAUSED = Sql.of("filter_paused_series");
   private static final Sql RELEASE = Sql.of("release_email_recipient");
 
   record RecipientLease(UserId user, String unsubscribeToken, Instant until) {}
 
   /**
-   * @param notice null unless the entry is about the request of one message
+   * @param notice null unless the entry is about the request of one message, or a paused series
    */
   record Entry(
       long id,
@@ -126,6 +127,20 @@ record MissedMessageQueue(Database database) {
         .setTimes("times", messages, MissedMessage::writtenAt)
         .setLongs("entry_ids", messages, m -> m.entry().id())
         .all(row -> messages.get(row.getInt(1) - 1).editedBy(SqlValues.longOrNull(row, 2)));
+  }
+
+  /** Returns the entries about paused series that the user may still be notified of. */
+  List<Entry> filterPausedSeries(UserId user, List<Entry> entries, Instant now) {
+    List<Entry> paused =
+        entries.stream().filter(entry -> entry.notice() == RequestNotice.SERIES_PAUSED).toList();
+    return paused.isEmpty()
+        ? paused
+        : database
+            .query(FILTER_PAUSED)
+            .set("user_id", user)
+            .set("now", now)
+            .setLongs("room_ids", paused, entry -> entry.range().roomId().value())
+            .all(row -> paused.get(row.getInt(1) - 1));
   }
 
   /** Releases the lease and keeps the user's entries. */

@@ -93,6 +93,14 @@ WHERE coalesce(m.notify, s.notify, 'all') <> 'none' AND (m.muted_until > :now) I
       AND (x.is_unread OR n.rev IS NOT NULL) AND coalesce(n.position, n.seq) > coalesce(m.mention_floor, m.read_seq)
       AND (n.seq = ANY (m.seen_mentions)) IS NOT TRUE)) END
 
+-- name: filter_paused_series
+-- The first ordinal of each room that may still notify the user.
+SELECT min(d.number) FROM unnest(:room_ids::bigint[]) WITH ORDINALITY AS d (room_id, number)
+JOIN room_members m ON m.room_id = d.room_id AND m.user_id = :user_id AND m.left_at IS NULL
+LEFT JOIN notification_settings s ON s.user_id = m.user_id
+WHERE coalesce(m.notify, s.notify, 'all') <> 'none' AND (m.muted_until > :now) IS NOT TRUE
+GROUP BY d.room_id ORDER BY 1
+
 -- name: release_email_recipient
 WITH deleted AS (DELETE FROM missed_messages WHERE missed_id = ANY (:done_ids))
 UPDATE email_recipients SET next_at = :next_at WHERE user_id = :user_id AND next_at = :until

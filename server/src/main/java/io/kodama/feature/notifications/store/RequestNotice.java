@@ -7,7 +7,7 @@ import io.kodama.model.UserId;
 import io.kodama.model.i18n.TextKey;
 import java.util.Optional;
 
-/** Why a user is notified of a task, an approval or a confirmation request. */
+/** Why a user is notified of a task, an approval, a confirmation request or a series. */
 public enum RequestNotice {
   /** A new message is assigned to the user, who may also be notified of the message itself. */
   SENT,
@@ -16,7 +16,11 @@ public enum RequestNotice {
   DUE,
   REMINDER,
   FINISHED,
-  RETURNED;
+  RETURNED,
+  /** A repeating message was paused and passed to the user. It refers to a room, not a message. */
+  SERIES_PAUSED;
+
+  public static final TextKey SERIES_PAUSED_TITLE = TextKey.REQUEST_RETURNED;
 
   /**
    * Returns the title for the message's current state, or empty if the notification is obsolete,
@@ -40,6 +44,7 @@ public enum RequestNotice {
               !isOwed ? null : isTask ? TextKey.REQUEST_TASK_DUE : TextKey.REQUEST_APPROVAL_DUE;
           case REMINDER -> isOwed ? TextKey.REQUEST_REMINDER : null;
           case RETURNED -> request.status() == Status.RETURNED ? TextKey.REQUEST_RETURNED : null;
+          case SERIES_PAUSED -> null;
           case FINISHED ->
               switch (request.status()) {
                 case DONE -> TextKey.REQUEST_DONE;

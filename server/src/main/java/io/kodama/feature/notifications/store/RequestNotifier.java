@@ -2,6 +2,7 @@ package io.kodama.feature.notifications.store;
 
 import io.kodama.core.store.MessagePosition;
 import io.kodama.feature.notifications.store.DeviceStore.QuietHours;
+import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
@@ -30,6 +31,17 @@ public record RequestNotifier(Supplier<Optional<Duration>> emailDelay, InstantSo
   private static final Sql FIND_ZONE = Sql.of("find_time_zone");
 
   private record Recipient(UserId user, Instant pushAt) {}
+
+  /** Notifies the new owner of a paused series, who must resume or stop it. */
+  public void enqueuePausedSeries(Connection connection, RoomId room, UserId owner)
+      throws SQLException {
+    enqueue(
+        connection,
+        RequestNotice.SERIES_PAUSED,
+        new MessagePosition(room, 0),
+        List.of(owner),
+        null);
+  }
 
   /**
    * @param actor the user who caused the notification, if any

@@ -50,6 +50,7 @@ class MissedMessageComposerIT {
             "ann@example.com",
             "en",
             List.of(missed),
+            List.of(),
             Optional::of)
         .text()
         .replace("\u200C", "");

@@ -203,6 +203,22 @@ class MissedMessageEmailIT {
   }
 
   @Test
+  void shouldEmailAPausedSeriesOnceAndOnlyToAMember() throws Exception {
+    enqueue(RequestNotice.SERIES_PAUSED, 0);
+    enqueue(RequestNotice.SERIES_PAUSED, 0);
+
+    MimeMessage email = onlyEmail();
+
+    String title = Languages.match("en").text(RequestNotice.SERIES_PAUSED_TITLE);
+    assertThat(email.getSubject()).isEqualTo("[Hanami] " + title);
+    assertThat(email.getContent().toString()).startsWith(title).containsOnlyOnce("/r/" + room);
+
+    enqueue(RequestNotice.SERIES_PAUSED, 0);
+    ann.delete("/rooms/" + room + "/members/" + bob.id());
+    assertThat(run(DELAY.multipliedBy(2))).hasSize(1);
+  }
+
+  @Test
   void shouldNameMissedCall() throws Exception {
     Draft draft =
         new DraftBuilder(direct, ann.userId(), "x", ApiFixture.now()).messageType("call").build();
