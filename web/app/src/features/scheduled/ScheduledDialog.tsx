@@ -7,7 +7,8 @@ import { useT } from "@kodama/ui/i18n";
 import { FormDialog, TimeDialog } from "@kodama/ui/requests";
 import { useState } from "react";
 
-export type Action = "edit" | "reschedule" | "delete";
+/** A room admin can take over or stop the series of another member. */
+export type Action = "edit" | "reschedule" | "delete" | "takeOver" | "stop";
 
 /** Changes a scheduled message, and stays open if the server has sent it meanwhile. */
 export function ScheduledDialog({
@@ -27,7 +28,7 @@ export function ScheduledDialog({
   const excess = [...text].length - useChatState((state) => state.maxContent);
   const room = useChatState((state) => state.rooms.get(message.roomId));
   const hasFailed = message.state === "failed";
-  const { repeat } = message;
+  const { repeat, roomId, scheduledId } = message;
   const retry = repeat ? "repeat.resume" : "composer.send";
 
   const finish = async (request: Promise<unknown>) => {
@@ -45,32 +46,46 @@ export function ScheduledDialog({
       .catch(() => undefined); // The list retries by itself.
     return true;
   };
-  const update = (change: ScheduledMessageUpdate) =>
-    finish(api.update(message.scheduledId, change));
+  const update = (change: ScheduledMessageUpdate) => finish(api.update(scheduledId, change));
   const sentSlot = isSent && <ErrorNotice>{t("scheduled.sent")}</ErrorNotice>;
+  const textDialog = (
+    labels: { title: string; hint?: string; action: string },
+    save: (content: string) => Promise<boolean>,
+  ) => (
+    <FormDialog
+      {...labels}
+      isValid={!isSent && excess <= 0 && (text.trim() !== "" || !!message.fileIds?.length)}
+      onSubmit={() => save(text === message.content ? text : text.trimEnd())}
+      isUnsaved={() => text !== message.content}
+      onClose={onClose}
+    >
+      <MessageField
+        data-autofocus
+        room={room}
+        label={t("scheduled.text")}
+        text={text}
+        error={excess > 0 ? t("composer.tooLong", { count: excess }) : undefined}
+        onChange={setText}
+      />
+      {sentSlot}
+    </FormDialog>
+  );
 
   switch (action) {
     case "edit":
-      return (
-        <FormDialog
-          title={t("message.edit.label")}
-          // The server retries a failed message as soon as it changes.
-          action={t(hasFailed ? retry : "app.save")}
-          isValid={!isSent && excess <= 0 && (text.trim() !== "" || !!message.fileIds?.length)}
-          onSubmit={() => update({ content: text === message.content ? text : text.trimEnd() })}
-          isUnsaved={() => text !== message.content}
-          onClose={onClose}
-        >
-          <MessageField
-            data-autofocus
-            room={room}
-            label={t("scheduled.text")}
-            text={text}
-            error={excess > 0 ? t("composer.tooLong", { count: excess }) : undefined}
-            onChange={setText}
-          />
-          {sentSlot}
-        </FormDialog>
+      return textDialog(
+        // The server retries a failed message as soon as it changes.
+        { title: t("message.edit.label"), action: t(hasFailed ? retry : "app.save") },
+        (content) => update({ content }),
+      );
+    case "takeOver":
+      return textDialog(
+        {
+          title: t("repeat.takeOver"),
+          hint: t("repeat.takeOver.hint"),
+          action: t("repeat.takeOver"),
+        },
+        (content) => finish(api.takeOverSeries(roomId, scheduledId, content)),
       );
     case "reschedule":
       return repeat ? (
@@ -94,6 +109,7 @@ export function ScheduledDialog({
         </TimeDialog>
       );
     case "delete":
+    case "stop":
       return (
         <FormDialog
           title={t(repeat ? "repeat.stop.title" : "scheduled.delete")}
@@ -101,7 +117,11 @@ export function ScheduledDialog({
           action={t(repeat ? "repeat.stop" : "message.delete")}
           kind="danger"
           isValid={!isSent}
-          onSubmit={() => finish(api.cancel(message.scheduledId))}
+          onSubmit={() =>
+            finish(
+              action === "stop" ? api.stopSeries(roomId, scheduledId) : api.cancel(scheduledId),
+            )
+          }
           onClose={onClose}
         >
           {sentSlot}
