@@ -6,7 +6,77 @@ import { sharedServer } from "../src/shared-server.js";
 import { expect, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
-const open = visitors();
+const open = visitors({ expectedErrors: /status of 422/ });
+
+test("saves pasted days off, and names a line that is not a date", async () => {
+  const page = await open({ username: sharedServer.admin }, "/manage/server/general", {
+    permissions: ["clipboard-read", "clipboard-write"],
+  });
+  const field = page.getByRole("textbox", { name: "Days off" });
+  const paste = async (text: string) => {
+    await field.focus();
+    await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
+    await page.keyboard.press("Control+End");
+    await page.keyboard.press("Control+V");
+    await button(page, "Save").click();
+  };
+  // The Cabinet Office's CSV file, rows of a spreadsheet and a range from an email.
+  const lines = [
+    "国民の祝日・休日月日,国民の祝日・休日名称",
+    "2091/1/1,元日",
+    "02.01.2091\tBetriebsferien",
+    "２０９１年１月３日（水）〜２０９１年１月４日（木）　年始休業",
+  ];
+
+  await paste(`${lines.join("\r\n")}\r\n`);
+  await expect(page.getByText(/^Saved/)).toBeVisible();
+  await page.reload();
+  await expect.poll(async () => (await field.inputValue()).trim()).toBe(lines.join("\n"));
+  const { api } = await account(sharedServer.url, "Ann");
+  const { next } = await api.scheduled.preview({
+    kind: "working_days",
+    time: "09:00",
+    timeZone: "UTC",
+    startDate: "2091-01-01",
+  });
+  expect(next[0]).toMatch(/^2091-01-05T09:00/);
+
+  await field.fill(`${lines.join("\n")}\n`);
+  await paste("1/2/2091");
+  await expect(field).toHaveAccessibleDescription(/line 5 is not a valid date/);
+  await expect(field).toHaveValue(/1\/2\/2091$/);
+
+  await field.clear();
+  await button(page, "Save").click();
+  await expect(page.getByText(/^Saved/)).toBeVisible();
+});
+
+test("returns a scheduled task to its author if the assignee has left", async () => {
+  const { url, dataDirectory } = sharedServer;
+  const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
+  const { roomId } = await ann.api.createRoom({
+    roomType: "group",
+    name: "Office",
+    memberIds: [ken.userId],
+  });
+  await ann.api.scheduled.create({
+    roomId,
+    clientId: crypto.randomUUID(),
+    content: "Order paper",
+    sendAt: new Date(Date.now() + 86_400_000).toISOString(),
+    request: { kind: "task", assigneeIds: [ken.userId] },
+  });
+  await ann.api.removeMember(roomId, ken.userId);
+
+  await runSql(
+    dataDirectory,
+    `UPDATE scheduled_messages SET due_at = now() WHERE room_id = ${BigInt(roomId)}`,
+  );
+
+  await expect
+    .poll(async () => (await ann.api.messages(roomId)).messages)
+    .toMatchObject([{ content: "Order paper", request: { status: "returned" } }]);
+});
 
 test("schedules a stand-up with /remind on a phone, and a room admin takes it over", async () => {
   const { url, dataDirectory } = sharedServer;
