@@ -153,7 +153,7 @@ export class Device {
     };
     return [
       ...Object.keys(waits).filter((name) => waits[name]),
-      ...[...client.outbox.get(), ...client.changes.all.get()]
+      ...[...client.outbox.get(), ...client.changes.pending.get()]
         // A message stays acked if the user was removed from the room before it was delivered back.
         .filter(({ state }) => state !== "refused" && state !== "acked")
         .map((entry) => JSON.stringify(entry)),

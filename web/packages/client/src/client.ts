@@ -2,7 +2,6 @@ import type { KodamaApi } from "./api/kodama-api.js";
 import type { RoomCall } from "./calls/types.js";
 import { ChangeOutbox } from "./changes/change-outbox.js";
 import type { LocalChanges } from "./changes/local-changes.js";
-import { hasMessageAction } from "./changes/pending-change.js";
 import type { ClientOptions } from "./client-options.js";
 import { Reconnector } from "./connection/reconnector.js";
 import type { ConnectionState } from "./connection/types.js";
@@ -108,12 +107,7 @@ export class KodamaClient {
       onMessage: (message) => this.#router.onMessageUpdate(message),
       onNoteConflict: (note) => this.#events.emit("noteConflict", note),
       onUnread: (mark) => this.#router.onUnread(mark),
-      onRejected: (change) => {
-        this.#events.emit("changeRefused", change);
-        if (hasMessageAction(change)) {
-          this.#events.emit("refused", change);
-        }
-      },
+      onRejected: (change) => this.#events.emit("refused", change),
     });
     this.#router = new FrameRouter(options, common, {
       events: this.#events,
@@ -181,7 +175,7 @@ export class KodamaClient {
       sleep(this.#timing.storeWaitMs),
     ]);
     const ids = new Set(stored ?? []);
-    for (const { clientId, state } of [...this.outbox.get(), ...this.changes.all.get()]) {
+    for (const { clientId, state } of [...this.outbox.get(), ...this.changes.pending.get()]) {
       if (state !== "acked" && state !== "stored") {
         ids.add(clientId);
       }
@@ -330,7 +324,7 @@ export class KodamaClient {
       on: this.on.bind(this),
       changes: this.#router.feed,
       versions: this.#router.versions,
-      pendingChanges: this.#changes.all,
+      pendingChanges: this.#changes.pending,
     };
   }
 

@@ -1,7 +1,7 @@
 import type { EphemeralMessage } from "./api/integrations/types.js";
 import type { Message, User, UserPresence } from "./api/schemas.js";
 import type { CallSignal, RoomCall, SignalRefusal } from "./calls/types.js";
-import type { AnyPendingChange, PendingChange } from "./changes/types.js";
+import type { PendingChange } from "./changes/types.js";
 import type {
   MarkedUnread,
   MentionStatus,
@@ -86,8 +86,6 @@ export interface KodamaEvents {
   /** The new state of an outbox entry, after each change. */
   outbox: OutboxEntry;
   /** The server rejected a local change, and the client rolled it back. */
-  changeRefused: AnyPendingChange;
-  /** Like `changeRefused`, but only for the changes of `LocalChanges.pending`. */
   refused: PendingChange;
   /** Another user changed a line of this note that a local edit also changed. The note has both versions. */
   noteConflict: Message;

@@ -5,24 +5,17 @@ import { type ContentLimits, checkContent } from "../outbox/content-limits.js";
 import { OutboxJournal } from "../outbox/outbox-journal.js";
 import type { OutboxStore } from "../outbox/types.js";
 import { Backoff } from "../runtime/backoff.js";
-import { Computed, filtered } from "../runtime/readable.js";
+import { Computed } from "../runtime/readable.js";
 import { Timer, type Timing } from "../runtime/timing.js";
 import type { Readable } from "../runtime/types.js";
 import { randomUuid } from "../runtime/uuid.js";
 import type { LocalChanges, SavedMessageRef, SeenMessage } from "./local-changes.js";
 import { isNoteEdit, mergeInto, sendNoteEdit } from "./note-edit.js";
-import {
-  hasMessageAction,
-  isApplied,
-  isPrivate,
-  isReplaced,
-  supersedes,
-} from "./pending-change.js";
+import { isApplied, isPrivate, isReplaced, supersedes } from "./pending-change.js";
 import { type ChangeApi, sendChange } from "./send-change.js";
 import type {
-  AnyMessageAction,
-  AnyPendingChange,
   ChangeRefusal,
+  MessageAction,
   MessageRef,
   PendingChange,
   StoredChange,
@@ -37,13 +30,13 @@ export interface ChangeOutboxOptions {
   /** Called with the current state of a message from an HTTP response. */
   readonly onMessage: (message: Message) => void;
   readonly onUnread: (mark: MarkedUnread) => void;
-  readonly onRejected: (change: AnyPendingChange) => void;
+  readonly onRejected: (change: PendingChange) => void;
   readonly onNoteConflict: (note: Message) => void;
   readonly onError: (error: Error) => void;
 }
 
 interface Item {
-  change: AnyPendingChange;
+  change: PendingChange;
   /** Whether the server has published the message with this change applied. */
   isConfirmed: boolean;
   /** Whether a request without a response may have reached the server. */
@@ -61,16 +54,15 @@ export class ChangeOutbox implements LocalChanges {
   readonly #options: ChangeOutboxOptions;
   /** In creation order. */
   readonly #items = new Map<string, Item>();
-  readonly #journal: OutboxJournal<StoredChange<AnyMessageAction>>;
+  readonly #journal: OutboxJournal<StoredChange>;
   /** Runs during the backoff after a failed request. */
   readonly #retryTimer = new Timer();
   /** Runs until the next undo period ends. */
   readonly #undoTimer = new Timer();
   readonly #backoff: Backoff;
-  readonly #all = new Computed<readonly AnyPendingChange[]>(() =>
+  readonly #pending = new Computed<readonly PendingChange[]>(() =>
     Array.from(this.#items.values(), (item) => item.change),
   );
-  readonly #pending = filtered(this.#all, hasMessageAction);
   #connection = new AbortController();
   #isRunning = false;
   #running = Promise.resolve();
@@ -82,10 +74,6 @@ export class ChangeOutbox implements LocalChanges {
     const { timing, random } = options;
     this.#backoff = new Backoff(timing.backoffBaseMs, timing.backoffCapMs, random);
     this.#connection.abort();
-  }
-
-  get all(): Readable<readonly AnyPendingChange[]> {
-    return this.#all;
   }
 
   get pending(): Readable<readonly PendingChange[]> {
@@ -121,21 +109,21 @@ export class ChangeOutbox implements LocalChanges {
     return this.#add(message, { kind: "unpin" });
   }
 
-  setRequest(message: MessageRef, request: RequestInput): AnyPendingChange {
+  setRequest(message: MessageRef, request: RequestInput): PendingChange {
     return this.#add(message, { kind: "setRequest", request });
   }
 
-  removeRequest(message: MessageRef): AnyPendingChange {
+  removeRequest(message: MessageRef): PendingChange {
     return this.#add(message, { kind: "removeRequest" });
   }
 
-  respondToRequest(message: SeenMessage, status: RequestResponse["status"]): AnyPendingChange {
+  respondToRequest(message: SeenMessage, status: RequestResponse["status"]): PendingChange {
     const isDecision = status === "approved" || status === "declined";
     const response = { status, ...(isDecision && { content: message.content }) };
     return this.#add(message, { kind: "respondToRequest", response });
   }
 
-  shareAsNote(message: MessageRef): AnyPendingChange {
+  shareAsNote(message: MessageRef): PendingChange {
     return this.#add(message, { kind: "shareAsNote" });
   }
 
@@ -196,7 +184,7 @@ export class ChangeOutbox implements LocalChanges {
   // Lifecycle
 
   /** Loads the owner's stored changes and starts persisting. Call it once, before connecting. */
-  async open(store: OutboxStore<StoredChange<AnyMessageAction>>, owner: string): Promise<void> {
+  async open(store: OutboxStore<StoredChange>, owner: string): Promise<void> {
     const stored = await this.#journal.open(store, owner);
     const later = [...this.#items];
     this.#items.clear();
@@ -254,11 +242,7 @@ export class ChangeOutbox implements LocalChanges {
   // -------------------------------------------------------------------------------------------
   // Items
 
-  #add<Action extends AnyMessageAction>(
-    message: MessageRef,
-    deed: Action,
-    undoMs = 0,
-  ): PendingChange<Action> {
+  #add(message: MessageRef, deed: MessageAction, undoMs = 0): PendingChange {
     const { roomId, seq, messageId } = message;
     if (this.#isClosed) {
       throw new ClosedError("client closed");
@@ -279,7 +263,7 @@ export class ChangeOutbox implements LocalChanges {
       throw new OutboxFullError(`${this.#options.maxEntries} changes pending`);
     }
     const createdAtMs = Date.now();
-    const change: PendingChange<Action> = {
+    const change: PendingChange = {
       clientId: randomUuid(),
       roomId,
       seq,
@@ -299,12 +283,12 @@ export class ChangeOutbox implements LocalChanges {
       this.#remove(other);
     }
     this.#persist(item);
-    this.#all.changed();
+    this.#pending.changed();
     void this.#pump();
     return change;
   }
 
-  #restore(stored: readonly StoredChange<AnyMessageAction>[]): void {
+  #restore(stored: readonly StoredChange[]): void {
     for (const { owner: _, order: __, ...change } of stored) {
       if (!this.#items.has(change.clientId)) {
         const state = change.refusal ? "refused" : "queued";
@@ -318,7 +302,7 @@ export class ChangeOutbox implements LocalChanges {
       }
     }
     if (stored.length > 0) {
-      this.#all.changed();
+      this.#pending.changed();
     }
   }
 
@@ -333,16 +317,16 @@ export class ChangeOutbox implements LocalChanges {
     });
   }
 
-  #update(item: Item, next: Partial<AnyPendingChange>): void {
+  #update(item: Item, next: Partial<PendingChange>): void {
     item.change = { ...item.change, ...next };
-    this.#all.changed();
+    this.#pending.changed();
   }
 
   #remove(item: Item): void {
     const { clientId, state } = item.change;
     item.timer.stop();
     if (this.#items.delete(clientId)) {
-      this.#all.changed();
+      this.#pending.changed();
       if (state !== "stored") {
         this.#journal.remove(clientId);
       }
@@ -449,7 +433,7 @@ export class ChangeOutbox implements LocalChanges {
   }
 }
 
-function isUndoable({ state, dueAtMs }: AnyPendingChange): boolean {
+function isUndoable({ state, dueAtMs }: PendingChange): boolean {
   return state === "queued" && dueAtMs !== undefined && dueAtMs > Date.now();
 }
 
@@ -460,10 +444,10 @@ function unsentText({ change: { state, deed }, mayBeStored }: Item): string | un
 /**
  * Rebases an edit on an earlier edit of the same message: on its result if known, else on its base.
  */
-function rebase<Action extends AnyMessageAction>(
-  deed: Action,
-  before: { readonly deed: AnyMessageAction; readonly now?: Message },
-): Action {
+function rebase(
+  deed: MessageAction,
+  before: { readonly deed: MessageAction; readonly now?: Message },
+): MessageAction {
   if (deed.kind !== "edit" || before.deed.kind !== "edit") {
     return deed;
   }

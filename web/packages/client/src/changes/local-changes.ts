@@ -1,16 +1,14 @@
 import type { Message, RequestInput, RequestResponse } from "../api/schemas.js";
 import type { Readable } from "../runtime/types.js";
-import type { AnyPendingChange, MessageRef, PendingChange } from "./types.js";
+import type { MessageRef, PendingChange } from "./types.js";
 
 /**
  * Optimistic changes to messages. Each change is shown immediately in every timeline, survives a
  * reload, and is sent in order once the client is connected. The message does not have to be
- * loaded. If the server rejects a change, the client rolls it back and emits `changeRefused`.
+ * loaded. If the server rejects a change, the client rolls it back and emits `refused`.
  */
 export interface LocalChanges {
   /** The changes that the server has not confirmed yet, and rejected edits. Pass them to `withChanges`. */
-  readonly all: Readable<readonly AnyPendingChange[]>;
-  /** Like `all`, without the actions on tasks and approvals and without `shareAsNote`. */
   readonly pending: Readable<readonly PendingChange[]>;
   /**
    * Edits one of the user's messages or a shared note, based on the given state. Empty content
@@ -25,12 +23,12 @@ export interface LocalChanges {
   pin(message: MessageRef): PendingChange;
   unpin(message: MessageRef): PendingChange;
   /** Makes a message a task or an approval, or replaces its assignees and due date. */
-  setRequest(message: MessageRef, request: RequestInput): AnyPendingChange;
-  removeRequest(message: MessageRef): AnyPendingChange;
+  setRequest(message: MessageRef, request: RequestInput): PendingChange;
+  removeRequest(message: MessageRef): PendingChange;
   /** Finishes or reopens a task, or decides an approval. The server rejects a decision if the text has changed. */
-  respondToRequest(message: SeenMessage, status: RequestResponse["status"]): AnyPendingChange;
+  respondToRequest(message: SeenMessage, status: RequestResponse["status"]): PendingChange;
   /** Permanently turns one of the user's messages into a note that other members can edit. */
-  shareAsNote(message: MessageRef): AnyPendingChange;
+  shareAsNote(message: MessageRef): PendingChange;
   /** Adds a message to the user's private list of saved messages. */
   save(message: SavedMessageRef): PendingChange;
   /** Removes a message and its reminder from that list. `discard` can undo this for `undoMs`. */

@@ -2,14 +2,14 @@ import type { KodamaApi } from "../api/kodama-api.js";
 import type { Message } from "../api/schemas.js";
 import { ProblemError } from "../errors.js";
 import { mergeLines } from "./line-merge.js";
-import type { AnyMessageAction, MessageRef } from "./types.js";
+import type { MessageAction, MessageRef } from "./types.js";
 
 /** An edit of a shared note: the difference between `base` and `content`. */
-export type NoteEdit = Extract<AnyMessageAction, { kind: "edit" }> & { readonly base: string };
+export type NoteEdit = Extract<MessageAction, { kind: "edit" }> & { readonly base: string };
 
 type NoteApi = Pick<KodamaApi, "changes" | "listNoteVersions">;
 
-export function isNoteEdit(deed: AnyMessageAction): deed is NoteEdit {
+export function isNoteEdit(deed: MessageAction): deed is NoteEdit {
   return deed.kind === "edit" && deed.base !== undefined;
 }
 

@@ -2,25 +2,13 @@ import { placementOf } from "../api/messages/placement.js";
 import type { Message, Reaction } from "../api/schemas.js";
 import { isNoteEdit, mergeInto } from "./note-edit.js";
 import { withRequestAction } from "./pending-request.js";
-import type {
-  AnyMessageAction,
-  AnyPendingChange,
-  MessageAction,
-  MessageRef,
-  PendingChange,
-  PrivateMessageAction,
-} from "./types.js";
+import type { MessageAction, MessageRef, PendingChange, PrivateMessageAction } from "./types.js";
 
 /**
  * Returns whether an action leaves the message unchanged, so that the server publishes no change.
  */
-export function isPrivate(deed: AnyMessageAction): deed is PrivateMessageAction {
+export function isPrivate(deed: MessageAction): deed is PrivateMessageAction {
   return /^(?:(?:un)?(?:save|follow)|markUnread)$/.test(deed.kind);
-}
-
-/** Returns whether a change belongs to `LocalChanges.pending` and the event `refused`. */
-export function hasMessageAction(change: AnyPendingChange): change is PendingChange {
-  return !/Request$|^shareAsNote$/.test(change.deed.kind);
 }
 
 /** Returns whether a restore of the server has given the position of one message to the other. */
@@ -33,13 +21,13 @@ export function isReplaced({ messageId }: MessageRef, other: MessageRef): boolea
  */
 export function withChanges(
   message: Message,
-  changes: readonly AnyPendingChange[],
+  changes: readonly PendingChange[],
   selfId: string,
 ): Message {
   return changes.reduce((state, change) => withChange(state, change, selfId), message);
 }
 
-function withChange(message: Message, change: AnyPendingChange, selfId: string): Message {
+function withChange(message: Message, change: PendingChange, selfId: string): Message {
   const { deed, createdAtMs, state } = change;
   if (
     state === "refused" ||
@@ -100,7 +88,7 @@ function leavesOnlyFiles({ files }: Message, content: string): boolean {
 /** Returns whether a message already reflects an action. */
 export function isApplied(
   message: Message,
-  deed: Exclude<AnyMessageAction, PrivateMessageAction>,
+  deed: Exclude<MessageAction, PrivateMessageAction>,
 ): boolean {
   const known = "reaction" in deed && message.reactions?.find((one) => isSameReaction(one, deed));
   switch (deed.kind) {
@@ -130,7 +118,7 @@ export function isApplied(
 }
 
 /** Returns whether the later of two actions on one message makes the earlier one obsolete. */
-export function supersedes(later: AnyMessageAction, earlier: AnyMessageAction): boolean {
+export function supersedes(later: MessageAction, earlier: MessageAction): boolean {
   if (isPrivate(later) || isPrivate(earlier)) {
     return later.kind.replace(/^un/, "") === earlier.kind.replace(/^un/, "");
   }
@@ -143,7 +131,7 @@ export function supersedes(later: AnyMessageAction, earlier: AnyMessageAction): 
   if (later.kind === "setRequest" || later.kind === "removeRequest") {
     return false; // A response or a change of kind between the two depends on the earlier one.
   }
-  const isPin = (deed: AnyMessageAction) => deed.kind === "pin" || deed.kind === "unpin";
+  const isPin = (deed: MessageAction) => deed.kind === "pin" || deed.kind === "unpin";
   return later.kind === earlier.kind || (isPin(later) && isPin(earlier));
 }
 

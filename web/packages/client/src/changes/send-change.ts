@@ -3,7 +3,7 @@ import type { MessageChangesApi } from "../api/messages/message-changes-api.js";
 import type { Message } from "../api/schemas.js";
 import { ProblemError } from "../errors.js";
 import { isApplied } from "./pending-change.js";
-import type { AnyPendingChange, MessageAction, MessageRef } from "./types.js";
+import type { MessageAction, MessageRef, PendingChange } from "./types.js";
 
 /** The HTTP API methods that change a message or the user's private state for it. */
 export type ChangeApi = Pick<
@@ -23,7 +23,7 @@ export type ChangeApi = Pick<
 /** Sends a change to the server. Returns the updated message if the response contains it. */
 export async function sendChange(
   api: ChangeApi,
-  { roomId, seq, messageId, deed }: AnyPendingChange,
+  { roomId, seq, messageId, deed }: PendingChange,
   signal: AbortSignal,
 ): Promise<Message | undefined> {
   switch (deed.kind) {

@@ -6,7 +6,7 @@ export type MessageRef = Pick<Message, "roomId" | "seq"> & {
   readonly messageId?: string | undefined;
 };
 
-/** An action on a message that has already been sent. */
+/** An action on a message that has already been sent. Later versions may add kinds. */
 export type MessageAction =
   | {
       readonly kind: "edit";
@@ -20,7 +20,8 @@ export type MessageAction =
       readonly hasConflict?: boolean | undefined;
     }
   | { readonly kind: "react" | "unreact"; readonly reaction: string }
-  | { readonly kind: "delete" | "pin" | "unpin" }
+  | { readonly kind: "delete" | "pin" | "unpin" | "shareAsNote" }
+  | RequestAction
   | PrivateMessageAction;
 
 /**
@@ -40,16 +41,11 @@ export type RequestAction =
   | { readonly kind: "removeRequest" }
   | { readonly kind: "respondToRequest"; readonly response: RequestResponse };
 
-/** `MessageAction` is a closed set. This type adds the other actions, and later versions may add more. */
-export type AnyMessageAction = MessageAction | RequestAction | { readonly kind: "shareAsNote" };
-
-export type AnyPendingChange = PendingChange<AnyMessageAction>;
-
 /** A local change to a message that the server has not confirmed yet. */
-export interface PendingChange<Action = MessageAction> extends MessageRef {
+export interface PendingChange extends MessageRef {
   /** A UUID. */
   readonly clientId: string;
-  readonly deed: Action;
+  readonly deed: MessageAction;
   /** The creation time, in milliseconds since the epoch. */
   readonly createdAtMs: number;
   /** The end of the undo period. The change is not sent before this time. */
@@ -79,6 +75,6 @@ export interface ChangeRefusal {
 }
 
 /** The persisted form of a pending change. A store must keep any action, without interpreting it. */
-export interface StoredChange<Action = MessageAction>
+export interface StoredChange
   extends StoredItem,
-    Omit<PendingChange<Action>, "state" | "dueAtMs" | "clientId"> {}
+    Omit<PendingChange, "state" | "dueAtMs" | "clientId"> {}

@@ -64,22 +64,6 @@ export class Computed<T> implements Readable<T> {
   }
 }
 
-/** Returns a view of the matching items. It keeps its identity until the source changes. */
-export function filtered<T, Match extends T>(
-  source: Readable<readonly T[]>,
-  matches: (item: T) => item is Match,
-): Readable<readonly Match[]> {
-  let last: { readonly of: readonly T[]; readonly items: readonly Match[] } | undefined;
-  return {
-    subscribe: source.subscribe,
-    get: () => {
-      const of = source.get();
-      last = last?.of === of ? last : { of, items: of.filter(matches) };
-      return last.items;
-    },
-  };
-}
-
 /** Reports an unhandled error in the same way as an exception from a DOM event listener. */
 export function reportUnhandled(error: unknown): void {
   if (typeof reportError === "function") {

@@ -1,12 +1,12 @@
 import type { Message } from "../api/schemas.js";
 import { withChanges } from "../changes/pending-change.js";
-import type { AnyPendingChange } from "../changes/types.js";
+import type { PendingChange } from "../changes/types.js";
 import type { Readable } from "../runtime/types.js";
 
 /** A cache entry: a message, its pending changes and the result of applying them. */
 interface OverlaidMessage {
   readonly of: Message;
-  readonly changes: readonly AnyPendingChange[];
+  readonly changes: readonly PendingChange[];
   readonly message: Message;
 }
 
@@ -17,11 +17,11 @@ export class PendingChangeOverlay {
   readonly #selfId: string;
   readonly #unsubscribe: () => void;
   /** The pending changes by `seq`, in creation order. */
-  #changes: ReadonlyMap<number, readonly AnyPendingChange[]> = new Map();
+  #changes: ReadonlyMap<number, readonly PendingChange[]> = new Map();
   #cache: ReadonlyMap<number, OverlaidMessage> = new Map();
 
   constructor(
-    pending: Readable<readonly AnyPendingChange[]>,
+    pending: Readable<readonly PendingChange[]>,
     roomId: string,
     selfId: string,
     onChange: () => void,
@@ -29,7 +29,7 @@ export class PendingChangeOverlay {
     this.#selfId = selfId;
     const read = () => {
       const before = this.#changes;
-      const changes = new Map<number, AnyPendingChange[]>();
+      const changes = new Map<number, PendingChange[]>();
       for (const change of pending.get()) {
         if (change.roomId === roomId) {
           changes.set(change.seq, [...(changes.get(change.seq) ?? []), change]);
@@ -70,10 +70,7 @@ export class PendingChangeOverlay {
 }
 
 /** Returns whether two lists of changes render identically. Only the state `refused` matters. */
-function isSameChanges(
-  some: readonly AnyPendingChange[],
-  others: readonly AnyPendingChange[],
-): boolean {
+function isSameChanges(some: readonly PendingChange[], others: readonly PendingChange[]): boolean {
   return (
     some.length === others.length &&
     some.every(({ deed, state }, i) => {

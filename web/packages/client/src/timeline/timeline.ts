@@ -4,7 +4,7 @@ import { isInRoom } from "../api/messages/placement.js";
 import type { HistoryRange } from "../api/messages/types.js";
 import type { Message, MessagePage } from "../api/schemas.js";
 import type { ChangeFeed } from "../changes/change-feed.js";
-import type { AnyPendingChange } from "../changes/types.js";
+import type { PendingChange } from "../changes/types.js";
 import type { RoomHead } from "../connection/types.js";
 import { KodamaError, ProblemError, toError } from "../errors.js";
 import type { KodamaEvents } from "../events.js";
@@ -18,11 +18,6 @@ import { alignedPageBefore, FIRST_PAGE_SIZE, firstPage, PAGE_SIZE } from "./page
 import { PendingChangeOverlay } from "./pending-change-overlay.js";
 import type { RetainedRoom } from "./retained-room.js";
 import type { PageFetcher, ReplyOptions, TimelineSnapshot, TimelineView } from "./types.js";
-
-type TimelineEvents = Pick<
-  KodamaEvents,
-  "message" | "gap" | "restored" | "head" | "welcome" | "room"
->;
 
 /** The client dependencies of a timeline. */
 export interface TimelineSource extends ReplyOptions {
@@ -38,11 +33,11 @@ export interface TimelineSource extends ReplyOptions {
   readonly userId: string;
   readonly changes: ChangeFeed;
   /** The local changes that the server has not confirmed. */
-  readonly pendingChanges: Readable<readonly AnyPendingChange[]>;
+  readonly pendingChanges: Readable<readonly PendingChange[]>;
   readonly outbox: Readable<readonly OutboxEntry[]>;
-  on<K extends keyof TimelineEvents>(
+  on<K extends keyof KodamaEvents>(
     event: K,
-    listener: (value: TimelineEvents[K]) => void,
+    listener: (value: KodamaEvents[K]) => void,
   ): () => void;
 }
 

@@ -1,9 +1,9 @@
 import { beforeEach, expect, it } from "vitest";
 import {
-  type AnyPendingChange,
   type ClientOptions,
   MemoryOutboxStore,
   type Message,
+  type PendingChange,
   RefusedError,
   type StoredChange,
   withChanges,
@@ -55,7 +55,7 @@ it("should show a task offline, and send its changes in order after a reload", a
       { userId: "bob", status: "open" },
     ],
   });
-  expect(changes.pending.get()).toEqual([]);
+  expect(changes.pending.get()).toHaveLength(3);
   expect(await ann.client.countUnsent()).toBe(3);
   await until(async () => expect(await options.changes.load("d1")).toHaveLength(3));
   ann.client.close();
@@ -82,11 +82,10 @@ it("should show a task offline, and send its changes in order after a reload", a
   ]);
 });
 
-it("should roll back a rejected change, and keep it from the listeners of refused", async () => {
+it("should roll back a rejected change, and report it", async () => {
   const { ann, changes, shown } = await open();
   const events: string[] = [];
-  ann.client.on("refused", () => events.push("refused"));
-  ann.client.on("changeRefused", ({ deed }) => events.push(deed.kind));
+  ann.client.on("refused", ({ deed }) => events.push(deed.kind));
   server.faults.http = (_, path) => (path.includes("/note") ? 422 : undefined);
 
   changes.shareAsNote(shown());
@@ -129,7 +128,7 @@ it.each([
       assignees,
     } as const;
     const deed = { kind: "respondToRequest", response: { status } } as const;
-    const change: AnyPendingChange = {
+    const change: PendingChange = {
       clientId: "c",
       roomId: "r1",
       seq: 1,

@@ -1,7 +1,7 @@
 import {
-  type AnyPendingChange,
   NetworkError,
   OutboxFullError,
+  type PendingChange,
   ProblemError,
   type Refusal,
   RefusedError,
@@ -155,7 +155,7 @@ export function isNetworkRefused(error: unknown): boolean {
 }
 
 /** Returns a user-facing message for a rejected change to a message. */
-export function describeRejection({ deed, refusal }: AnyPendingChange, t: Translate): string {
+export function describeRejection({ deed, refusal }: PendingChange, t: Translate): string {
   const { code = "", reason } = refusal ?? {};
   const key = reasonKey(reason);
   if (reason === CHECK_REJECTED && refusal?.message) {

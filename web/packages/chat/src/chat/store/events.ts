@@ -125,9 +125,7 @@ export function applyEvents(chat: EventContext): (() => void)[] {
     }),
     client.on("message", (message) => onMessage(message)),
     client.on("mention", ({ userId }) => cacheAuthor(userId)),
-    client.on("changeRefused", (change) =>
-      chat.notify(describeRejection(change, currentTranslator())),
-    ),
+    client.on("refused", (change) => chat.notify(describeRejection(change, currentTranslator()))),
     client.on("noteConflict", () => chat.notify(currentTranslator()("note.conflict"))),
     client.on("read", (mark) => {
       if (mark.userId !== selfId) {

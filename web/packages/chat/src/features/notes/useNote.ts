@@ -10,7 +10,10 @@ export function useNote(roomId: string, seq: number): Message | null | undefined
   const cached = useCachedMessage(roomId, seq);
   // A pinned note also opens offline.
   const pinned = useChatState(({ pins }) => pins.get(roomId)?.find((pin) => pin.seq === seq));
-  const pending = useSyncExternalStore(client.changes.all.subscribe, client.changes.all.get);
+  const pending = useSyncExternalStore(
+    client.changes.pending.subscribe,
+    client.changes.pending.get,
+  );
   const stored = cached === undefined ? pinned : cached;
   return useMemo(() => {
     const changes = pending.filter((change) => change.roomId === roomId && change.seq === seq);

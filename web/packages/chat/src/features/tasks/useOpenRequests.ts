@@ -10,7 +10,7 @@ export function useOpenRequests(): Record<"owed" | "awaited", readonly Message[]
   const chat = useChat();
   const { changes, userId } = chat.client;
   const listed = useServerList(requestsOf(chat).list, (items) => items);
-  const pending = useSyncExternalStore(changes.all.subscribe, changes.all.get);
+  const pending = useSyncExternalStore(changes.pending.subscribe, changes.pending.get);
   return useMemo(() => {
     const messages = listed.map((message) => {
       const own = pending.filter(
