@@ -1,4 +1,4 @@
-import type { ExceededQuota } from "./api/schemas.js";
+import type { ExceededQuota, Message } from "./api/schemas.js";
 import type { ErrorCode } from "./connection/types.js";
 
 /** The base class of all SDK errors. `name` is the class name and survives minification. */
@@ -29,6 +29,8 @@ export class ProblemError extends KodamaError {
     readonly policy?: string | undefined,
     /** Distinguishes errors that share a code: an `ErrorReason` of the API, such as `archived`. */
     readonly reason?: string | undefined,
+    /** With the code `changed` for an edit: the current state of the message. */
+    readonly current?: Message | undefined,
   ) {
     super(`${status} ${code}: ${detail}`);
   }

@@ -39,11 +39,8 @@ export async function sendNoteEdit(
       const message = await api.changes.edit(roomId, seq, content, rev, { signal, messageId });
       return { message, hasConflict };
     } catch (error) {
-      if (!(error instanceof ProblemError) || error.code !== "changed") {
-        throw error;
-      }
-      const message = await api.changes.message(roomId, seq, { signal });
-      if ((message.rev ?? 0) === rev || message.messageId !== (messageId ?? message.messageId)) {
+      const message = error instanceof ProblemError && error.current;
+      if (!message || (message.rev ?? 0) === rev) {
         throw error;
       }
       const stored = mayBeStored && attempt === edit && (await findStored(api, note, edit, signal));

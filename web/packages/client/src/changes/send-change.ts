@@ -75,10 +75,10 @@ async function edit(
     try {
       return await api.edit(roomId, seq, content, baseRev, { signal, messageId });
     } catch (error) {
-      if (!(error instanceof ProblemError) || error.code !== "changed") {
+      const current = error instanceof ProblemError && error.current;
+      if (!current) {
         throw error;
       }
-      const current = await api.message(roomId, seq, { signal });
       if (isApplied(current, { kind: "edit", content, rev })) {
         return current; // An earlier attempt succeeded, but its response was lost.
       }

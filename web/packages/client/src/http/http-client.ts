@@ -1,4 +1,4 @@
-import type { ExceededQuota } from "../api/schemas.js";
+import type { ExceededQuota, Message } from "../api/schemas.js";
 import type { TokenSource } from "../auth/types.js";
 import { NetworkError, ProblemError } from "../errors.js";
 import { fromWire } from "./json.js";
@@ -278,6 +278,7 @@ function toProblemError(response: Response, text: string): ProblemError {
     quota,
     field("policy"),
     field("reason"),
+    code === "changed" ? (fromWire(document["message"]) as Message | undefined) : undefined,
   );
 }
 

@@ -96,6 +96,21 @@ it("should keep both versions of a line, and report that once", async () => {
   expect(conflicts.map(({ content }) => content)).toEqual([stored()]);
 });
 
+it("should merge into the note in the conflict response, without fetching it", async () => {
+  const { changes, shown, drained } = await open();
+  const seen = shown();
+  editAsBob("- [ ] a\n- [x] b");
+  const methods: string[] = [];
+  server.faults.http = (method, path) => {
+    methods.push(...(path.includes("/messages/1") ? [method] : []));
+    return undefined;
+  };
+  changes.edit(seen, "- [x] a\n- [ ] b");
+  await drained();
+
+  expect([methods, stored()]).toEqual([["PATCH", "PATCH"], "- [x] a\n- [x] b"]);
+});
+
 it("should keep the changes of others in edits that wait behind a merged one", async () => {
   const { changes, conflicts, shown, append, drained } = await open();
   const seen = shown();

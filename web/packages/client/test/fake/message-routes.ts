@@ -13,7 +13,7 @@ type Body = { readonly content?: string; readonly rev?: number };
 
 /** A response with a `code` is an error. */
 export type MessageResponse =
-  | { readonly status: number; readonly code: string }
+  | { readonly status: number; readonly code: string; readonly message?: object }
   | { readonly status: 200; readonly body: object }
   | { readonly status: 204 };
 
@@ -50,7 +50,7 @@ export function messageCall(route: string): MessageCall | undefined {
           } else if (method === "DELETE") {
             room.delete(seq);
           } else if (body.rev !== undefined && body.rev !== (message.rev ?? 0)) {
-            return { status: 409, code: "changed" };
+            return { status: 409, code: "changed", message: room.seenBy(userId, message) };
           } else {
             if (body.content !== message.content) {
               room.edit(seq, body.content ?? "");

@@ -524,7 +524,7 @@ export class FakeServer {
         result = call.handle(room, userId, body);
       });
       if ("code" in result) {
-        this.#problem(response, result.status, result.code);
+        this.#problem(response, result.status, result.code, result.message);
       } else if ("body" in result) {
         this.#json(response, result.status, result.body);
       } else {
@@ -603,14 +603,14 @@ export class FakeServer {
     response.writeHead(status, { "Content-Type": "application/json" }).end(JSON.stringify(body));
   }
 
-  #problem(response: ServerResponse, status: number, code: string): void {
+  #problem(response: ServerResponse, status: number, code: string, message?: object): void {
     const headers = {
       "Content-Type": "application/problem+json",
       ...((status === 429 || status === 503) && { "Retry-After": "2" }),
     };
     response
       .writeHead(status, headers)
-      .end(JSON.stringify({ type: "about:blank", status, title: "No", detail: "Not now", code }));
+      .end(JSON.stringify({ type: "about:blank", status, title: "No", detail: "Not now", code, message }));
   }
 }
 
