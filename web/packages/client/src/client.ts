@@ -1,7 +1,7 @@
 import type { KodamaApi } from "./api/kodama-api.js";
 import type { RoomCall } from "./calls/types.js";
 import { ChangeOutbox } from "./changes/change-outbox.js";
-import type { LocalChanges } from "./changes/local-changes.js";
+import { type LocalChanges, localChanges } from "./changes/local-changes.js";
 import type { ClientOptions } from "./client-options.js";
 import { Reconnector } from "./connection/reconnector.js";
 import type { ConnectionState } from "./connection/types.js";
@@ -37,6 +37,7 @@ export class KodamaClient {
   readonly #reconnector: Reconnector;
   readonly #outbox: Outbox;
   readonly #changes: ChangeOutbox;
+  readonly #localChanges: LocalChanges;
   readonly #router: FrameRouter;
   readonly #cursors: CursorStore;
   readonly #timing: Timing;
@@ -103,12 +104,15 @@ export class KodamaClient {
       ...common,
       api: this.api,
       maxEntries: options.maxOutbox ?? 1_000,
-      limits: () => this.#router.limits,
       onMessage: (message) => this.#router.onMessageUpdate(message),
       onNoteConflict: (note) => this.#events.emit("noteConflict", note),
-      onUnread: (mark) => this.#router.onUnread(mark),
       onRejected: (change) => this.#events.emit("refused", change),
     });
+    this.#localChanges = localChanges(
+      this.#changes,
+      () => this.#router.limits,
+      (mark) => this.#router.onUnread(mark),
+    );
     this.#router = new FrameRouter(options, common, {
       events: this.#events,
       outbox: this.#outbox,
@@ -134,7 +138,7 @@ export class KodamaClient {
 
   /** Optimistic edits, deletions, reactions, pins and other actions on messages. */
   get changes(): LocalChanges {
-    return this.#changes;
+    return this.#localChanges;
   }
 
   /**

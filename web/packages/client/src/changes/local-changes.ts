@@ -1,5 +1,8 @@
 import type { Message, RequestInput, RequestResponse } from "../api/schemas.js";
+import type { MarkedUnread } from "../connection/types.js";
+import { type ContentLimits, checkContent } from "../outbox/content-limits.js";
 import type { Readable } from "../runtime/types.js";
+import type { ChangeOutbox } from "./change-outbox.js";
 import type { MessageRef, PendingChange } from "./types.js";
 
 /**
@@ -54,3 +57,47 @@ export type SeenMessage = MessageRef & Pick<Message, "content">;
 
 /** The fields needed to save a message. */
 export type SavedMessageRef = Pick<Message, "roomId" | "seq" | "messageId">;
+
+/** Returns the methods that turn the user's actions into entries of the outbox. */
+export function localChanges(
+  outbox: ChangeOutbox,
+  limits: () => ContentLimits,
+  onUnread: (mark: MarkedUnread) => void,
+): LocalChanges {
+  return {
+    pending: outbox.pending,
+    edit(message, content) {
+      if (content !== "" || !message.files) {
+        checkContent(content, message.messageType, limits(), !!message.note);
+      }
+      const { rev = 0, editedAt } = message;
+      const origin = message.note ? { base: message.content } : editedAt ? { editedAt } : {};
+      return outbox.add(message, { kind: "edit", content, rev, ...origin });
+    },
+    delete: (message, undoMs) => outbox.add(message, { kind: "delete" }, undoMs),
+    react: (message, reaction) => outbox.add(message, { kind: "react", reaction }),
+    unreact: (message, reaction) => outbox.add(message, { kind: "unreact", reaction }),
+    pin: (message) => outbox.add(message, { kind: "pin" }),
+    unpin: (message) => outbox.add(message, { kind: "unpin" }),
+    setRequest: (message, request) => outbox.add(message, { kind: "setRequest", request }),
+    removeRequest: (message) => outbox.add(message, { kind: "removeRequest" }),
+    respondToRequest(message, status) {
+      const isDecision = status === "approved" || status === "declined";
+      const response = { status, ...(isDecision && { content: message.content }) };
+      return outbox.add(message, { kind: "respondToRequest", response });
+    },
+    shareAsNote: (message) => outbox.add(message, { kind: "shareAsNote" }),
+    save: (message) => outbox.add(message, { kind: "save", messageId: message.messageId }),
+    unsave: (message, undoMs) =>
+      outbox.add(message, { kind: "unsave", messageId: message.messageId }, undoMs),
+    follow: (message) => outbox.add(message, { kind: "follow" }),
+    unfollow: (message) => outbox.add(message, { kind: "unfollow" }),
+    markUnread(message, unread) {
+      const change = outbox.add(message, { kind: "markUnread" });
+      onUnread({ roomId: message.roomId, readSeq: message.seq - 1, unread });
+      return change;
+    },
+    discard: (clientId) => outbox.discard(clientId),
+    flush: () => outbox.flush(),
+  };
+}
