@@ -125,8 +125,12 @@ function HitLocation({ room, isTheirs }: { readonly room: Room; readonly isTheir
 function HitText({ message }: { readonly message: SearchResult }) {
   const reader = useParser();
   const shown = useDisplayNames(message);
+  const isNote = !!message.note;
   // biome-ignore lint/correctness/useExhaustiveDependencies: read anew once it can be
-  const pieces = useMemo(() => highlightedSnippet(shown, parseWithSource), [shown, reader]);
+  const pieces = useMemo(
+    () => highlightedSnippet(shown, (text) => parseWithSource(text, isNote)),
+    [shown, isNote, reader],
+  );
   return (
     <span
       dir={textDirection(message.content, pieces.map(({ text }) => text).join(""))}

@@ -108,3 +108,11 @@ test("chips add and remove the filters for own, pinned, saved and thread message
     ]),
   );
 });
+
+test("shows a note without the markers of its headings", async () => {
+  const note = message(1, { content: "# Plan\nAt nine", note: {} });
+  await show("q=plan", { messages: [{ ...note, matches: [[2, 6]] }] });
+
+  const hit = within(screen.getByRole("region", { name: "Messages" })).getByText("Plan");
+  expect(hit.parentElement).toHaveTextContent(/^Plan At nine$/);
+});

@@ -25,7 +25,7 @@ test.each(EXAMPLES)("summarizes like the server: $en", (example) => {
     const summary = summarize(
       message(1, { userId: OTHER, ...example.message }),
       { selfId: SELF, t: currentTranslator() },
-      (text, mentions) => plainText(text, mentions, new Map([[ANN.userId, ANN]])),
+      (text, mentions, isNote) => plainText(text, mentions, new Map([[ANN.userId, ANN]]), isNote),
     );
     expect(summary).toBe(example[language] ?? example.en);
   }
@@ -72,4 +72,22 @@ test("a topic has safe links and display names, and no HTML", async () => {
   expect(screen.getByRole("link")).toHaveAttribute("href", "https://example.com/");
   expect(screen.queryByRole("separator")).toBeNull();
   expect(findUsers).toHaveBeenCalledExactlyOnceWith("ann", undefined);
+});
+
+function HeadingPreview({ note }: Pick<Message, "note">) {
+  const content = "# Plan\n## Day 1\n#7 at nine";
+  return <p>{usePreview(message(1, { content, ...(note && { note }) }))}</p>;
+}
+
+test("a preview omits the markers of headings only in a note", () => {
+  showInChat(
+    <>
+      <HeadingPreview note={{}} />
+      <HeadingPreview />
+    </>,
+  );
+  expect(screen.getAllByRole("paragraph").map(({ textContent }) => textContent)).toEqual([
+    "Plan Day 1 #7 at nine",
+    "# Plan ## Day 1 #7 at nine",
+  ]);
 });

@@ -3,7 +3,8 @@ import type { Translate } from "@kodama/ui/i18n";
 import { forwardedText, ownText, type Parts, pollOptions } from "./parts";
 import { formatDuration, isVoiceMessage } from "./voiceMessage";
 
-export type Summarized = Parts & Pick<Message, "call" | "mentions" | "streaming" | "userId">;
+export type Summarized = Parts &
+  Pick<Message, "call" | "mentions" | "note" | "streaming" | "userId">;
 
 interface Reader {
   readonly selfId: string;
@@ -22,7 +23,7 @@ interface Reader {
 export function summarize(
   message: Summarized,
   { selfId, t, hidesForward }: Reader,
-  plain: (markdown: string, mentions?: readonly Mention[]) => string,
+  plain: (markdown: string, mentions?: readonly Mention[], isNote?: boolean) => string,
 ): string {
   if (message.messageType === "deleted") {
     return t("message.deleted");
@@ -34,7 +35,7 @@ export function summarize(
   if (message.streaming) {
     return t("message.writing");
   }
-  const text = plain(ownText(message), message.mentions ?? []);
+  const text = plain(ownText(message), message.mentions ?? [], !!message.note);
   const options = pollOptions(message)
     .map((option) => plain(option))
     .join(" / ");

@@ -24,8 +24,8 @@ export function useSummary(message: Summarized | null | undefined, isWhole = tru
   return useMemo(
     () =>
       message
-        ? summarize(message, { selfId, t, hidesForward }, (text, mentions) =>
-            plainText(isWhole ? text : (excerptOf(text) ?? text), mentions, users),
+        ? summarize(message, { selfId, t, hidesForward }, (text, mentions, isNote) =>
+            plainText(isWhole ? text : (excerptOf(text) ?? text), mentions, users, isNote),
           )
         : "",
     [message, isWhole, selfId, t, hidesForward, users, parser],

@@ -106,8 +106,12 @@ function asTyped(source: string): ParsedText {
 }
 
 /** Parses a text for a place that has no room for blocks. */
-export function parseInline(source: string, mentions: readonly Mention[]): readonly Inline[] {
-  const blocks = withMentions(parse(source), source, mentions);
+export function parseInline(
+  source: string,
+  mentions: readonly Mention[],
+  isNote = false,
+): readonly Inline[] {
+  const blocks = withMentions(parse(source, isNote), source, mentions);
   return parser?.flatten(blocks) ?? (blocks[0]?.kind === "paragraph" ? blocks[0].children : []);
 }
 
@@ -124,6 +128,7 @@ export function plainText(
   source: string,
   mentions?: readonly Mention[],
   users?: ReadonlyMap<string | null, User>,
+  isNote = false,
 ): string {
   const textOf = (node: Inline): string => {
     const user = node.kind === "name" && users?.get(node.userId);
@@ -136,7 +141,7 @@ export function plainText(
         ? node.children.map(textOf).join("")
         : " ";
   };
-  return parseInline(source, mentions ?? mentionsByUsername(source, users))
+  return parseInline(source, mentions ?? mentionsByUsername(source, users), isNote)
     .map(textOf)
     .join("")
     .replace(/\s+/g, " ")
