@@ -1,5 +1,6 @@
 import { type MessageRequest, ProblemError, type RequestStatus, type Room } from "@kodama/client";
 import { act, screen } from "@testing-library/react";
+import { useState } from "react";
 import { expect, test, vi } from "vitest";
 import { click, showInChat } from "../../../../test/show";
 import { member, message, OTHER, room, SELF } from "../../../../test/values";
@@ -79,4 +80,28 @@ test("a second reminder on one day says when the next is possible", async () => 
     ["Reminded 2 people"],
     [expect.stringMatching(/^A reminder was already sent\. .* after .*\d/)],
   ]);
+});
+
+function ReassignedCard() {
+  const [count, setCount] = useState(8);
+  const request: MessageRequest = {
+    ...{ kind: "task", status: "open", requesterId: OTHER },
+    assignees: Array.from({ length: count }, (_, n) => ({ userId: `u${n}`, status: "open" })),
+  };
+  return (
+    <>
+      <RequestCard message={message(1, { request })} request={request} isReadOnly />
+      <button type="button" onClick={() => setCount(6)}>
+        Reassign
+      </button>
+    </>
+  );
+}
+
+test("lists all assignees after a reassignment has left too few to fold", () => {
+  const userIds = [OTHER, ...Array.from({ length: 8 }, (_, n) => `u${n}`)];
+  showInChat(<ReassignedCard />, {}, { users: new Map(userIds.map((id) => [id, member(id)])) });
+  expect(screen.getAllByRole("listitem")).toHaveLength(5);
+  click("Reassign");
+  expect(screen.getAllByRole("listitem")).toHaveLength(6);
 });

@@ -33,7 +33,8 @@ export function RequestCard({ isReadOnly, ...props }: Props & { readonly isReadO
   const { request } = props;
   const { kind, status, assignees } = request;
   const t = useT();
-  const [showsAll, setShowsAll] = useState(assignees.length <= LISTED + 1);
+  const [showsAll, setShowsAll] = useState(false);
+  const canFold = assignees.length > LISTED + 1;
   const Icon = kind === "task" ? ListTodo : Stamp;
   return (
     <fieldset
@@ -49,11 +50,11 @@ export function RequestCard({ isReadOnly, ...props }: Props & { readonly isReadO
         <DueLabel request={request} />
       </p>
       <ul aria-label={t(`request.assignees.${kind}`)}>
-        {(showsAll ? assignees : assignees.slice(0, LISTED)).map((assignee) => (
+        {(canFold && !showsAll ? assignees.slice(0, LISTED) : assignees).map((assignee) => (
           <Assignee key={assignee.userId} assignee={assignee} request={request} />
         ))}
       </ul>
-      {assignees.length > LISTED + 1 && (
+      {canFold && (
         <Button
           kind="quiet"
           size="small"
