@@ -258,6 +258,27 @@ describe("rejected text", () => {
     expect(banner.queryByRole("button", { name: "Move to the message box" })).toBeNull();
   });
 
+  test("keeps its task when the banner moves it to the message box", async () => {
+    const request = { kind: "task", assigneeIds: ["haru"] } as const;
+    const refusal = { code: "bad_request", message: "" };
+    const { drafts } = load([], {
+      outbox: [entry({ roomId: "r1", state: "refused", refusal, content: "Book it", request })],
+    });
+    await click("Move to the message box", await openBanner());
+    expect([drafts.get("r1"), drafts.details("r1").request]).toEqual(["Book it", request]);
+  });
+
+  test("returns to the editor of a new note if it was a note", async () => {
+    const draft = (text: string) => JSON.stringify({ text, base: { content: "" } });
+    new Drafts(SELF).put("r1/0/edit", draft("# Next"));
+    const refusal = { code: "bad_request", message: "" };
+    const { drafts } = load([], {
+      outbox: [entry({ roomId: "r1", state: "refused", refusal, content: "# Plan", note: true })],
+    });
+    await click("Move to the message box", await openBanner());
+    expect([drafts.get("r1"), drafts.get("r1/0/edit")]).toEqual(["", draft("# Next\n# Plan")]);
+  });
+
   test("includes the draft of a room while that is archived", async () => {
     const { store, drafts } = load([]);
     fill(composer(), "a draft");

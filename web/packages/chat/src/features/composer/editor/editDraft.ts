@@ -1,6 +1,7 @@
 import type { Message } from "@kodama/client";
 import { useSyncExternalStore } from "react";
 import { useChat } from "../../../chat/context";
+import type { Drafts } from "../../drafts/drafts";
 import { editDraftKey } from "../../drafts/editing";
 import { draftsOf } from "../../drafts/plugin";
 
@@ -18,6 +19,13 @@ export function parseEditDraft(stored: string): EditDraft | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** Adds text to the draft of a room's new note. */
+export function appendToNewNote(drafts: Drafts, roomId: string, added: string): void {
+  const draftKey = editDraftKey({ roomId, seq: 0 });
+  const text = [parseEditDraft(drafts.get(draftKey))?.text, added].filter(Boolean).join("\n");
+  drafts.put(draftKey, JSON.stringify({ text, base: { content: "" } } satisfies EditDraft));
 }
 
 /** The unsaved edit of a message. */

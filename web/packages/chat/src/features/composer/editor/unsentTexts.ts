@@ -1,4 +1,4 @@
-import type { OutboxEntry } from "@kodama/client";
+import type { OutboxEntry, RequestInput } from "@kodama/client";
 import type { Navigation } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
 import { describeRefusal, describeRejection } from "@kodama/ui/requests";
@@ -11,7 +11,7 @@ import { textOf } from "../../attachments/queuedMessages";
 import { draftKeyOf, parseDraftKey } from "../../drafts/draftKey";
 import { useReplacedTexts } from "../../drafts/hooks";
 import { draftsOf } from "../../drafts/plugin";
-import { parseEditDraft } from "./editDraft";
+import { appendToNewNote, parseEditDraft } from "./editDraft";
 import { useOrphanedDrafts } from "./useOrphanedDrafts";
 
 /** Text that the server has rejected, or that the user can no longer send from where it was written. */
@@ -22,6 +22,9 @@ export interface Unsent {
   readonly rootSeq?: number | undefined;
   readonly text: string;
   readonly reason: string;
+  readonly request?: RequestInput | undefined;
+  /** Whether it is a new note, which returns to the editor for notes. */
+  readonly isNote?: boolean | undefined;
   /** Whether it has attachments, which cannot be moved to the composer. */
   readonly hasFiles?: boolean;
   /** Moves it to its draft, if that takes more than appending the text. */
@@ -45,6 +48,7 @@ export function useUnsentTexts(): readonly Unsent[] {
       rootSeq: message.options.threadSeq,
       text: textOf(message.content, message.options),
       reason: t(message.files.length > 0 ? "composer.file.refused" : "message.refused"),
+      isNote: message.options.note,
       restore: () => sendQueueOf(chat).restore(message.clientId),
       discard: () => sendQueueOf(chat).discard(message),
     }));
@@ -84,6 +88,8 @@ function unsentOf({ client }: Chat, entry: OutboxEntry): Omit<Unsent, "reason"> 
     roomId: entry.roomId,
     rootSeq: entry.threadSeq,
     text: textOf(entry.content, entry),
+    request: entry.request,
+    isNote: entry.note,
     hasFiles: entry.files !== undefined,
     discard: () => client.discard(entry.clientId),
   };
@@ -93,10 +99,6 @@ function unsentOf({ client }: Chat, entry: OutboxEntry): Omit<Unsent, "reason"> 
 export function recoverEntry(chat: Chat, navigation: Navigation, entry: OutboxEntry): void {
   // The user may have clicked twice while this script was loading.
   if (chat.client.outbox.get().includes(entry)) {
-    const { roomId, threadSeq, request } = entry;
-    if (request) {
-      draftsOf(chat).update(draftKeyOf(roomId, threadSeq), { request });
-    }
     moveToComposer(chat, navigation, unsentOf(chat, entry));
   }
 }
@@ -107,11 +109,22 @@ export function moveToComposer(
   { navigate, currentRoute }: Navigation,
   unsent: Omit<Unsent, "reason">,
 ): void {
-  const { roomId, rootSeq, text } = unsent;
+  const { roomId, rootSeq, text, request } = unsent;
+  const drafts = draftsOf(chat);
+  if (unsent.isNote) {
+    appendToNewNote(drafts, roomId, text);
+    unsent.discard();
+    navigate({ page: "room", roomId, panel: "note" });
+    return;
+  }
   if (unsent.restore) {
     unsent.restore();
   } else {
-    draftsOf(chat).append(draftKeyOf(roomId, rootSeq), text);
+    const draftKey = draftKeyOf(roomId, rootSeq);
+    drafts.append(draftKey, text);
+    if (request) {
+      drafts.update(draftKey, { request });
+    }
     if (!unsent.hasFiles) {
       unsent.discard();
     }
