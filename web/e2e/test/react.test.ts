@@ -235,6 +235,37 @@ test.describe("in a page with styles and shortcuts of its own", () => {
       data,
     });
 
+  test("a user finishes a task, and opens and edits a note", async () => {
+    const { visitor, page, pane, ann, ken, first } = await openHost();
+    await ann.api.sendMessage(first, {
+      clientId: crypto.randomUUID(),
+      content: "Book the room",
+      request: { kind: "task", assigneeIds: [ken.userId] },
+    });
+    const task = pane("First").getByRole("group", { name: "Task" });
+    await task.getByRole("button", { name: "Done" }).click();
+    await task.getByRole("button", { name: "Reopen" }).waitFor();
+    await expect
+      .poll(async () => (await ann.api.changes.message(first, 2)).request?.status)
+      .toBe("done");
+
+    const content = "# Agenda\nAt nine";
+    await ann.api.sendMessage(first, { clientId: crypto.randomUUID(), content, note: true });
+    const note = message(page, "At nine");
+    await note.getByRole("heading", { name: "Agenda" }).waitFor();
+    await note.getByRole("button", { name: "Open", exact: true }).click();
+    const panel = pane("First").getByRole("region", { name: "Note", exact: true });
+    await panel.getByRole("heading", { name: "Agenda" }).waitFor();
+    await panel.getByRole("button", { name: "Edit", exact: true }).click();
+    await settled(panel.getByRole("textbox")).pressSequentially(" sharp");
+    await panel.getByRole("button", { name: "Save" }).click();
+    await expect.poll(async () => (await stored(ann, first)).at(-1)).toBe(`${content} sharp`);
+    await panel.getByRole("button", { name: "Close" }).click();
+    await panel.waitFor({ state: "detached" });
+    await message(page, "At nine sharp").getByText("Edited by Ken").waitFor();
+    expect(visitor.consoleErrors).toEqual([]);
+  });
+
   test("the styles of the page and of the components stay apart", async () => {
     const { page, pane, ann, first } = await openHost();
     const pageStyles = () =>
