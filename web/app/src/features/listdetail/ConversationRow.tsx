@@ -41,9 +41,8 @@ interface Props {
 
 /** A row of 56 px: the room, the time, one message and a count. */
 export function ConversationRow(props: Props) {
-  const { item, room, message, subject, isUnread, isSelected, actions, timeSlot, countSlot } =
-    props;
-  const { buttonSlot } = props;
+  const { item, room, message, subject, isUnread, isSelected, actions } = props;
+  const { timeSlot, countSlot, buttonSlot } = props;
   const dates = useDates();
   const today = useToday();
   const text = usePreview(message);

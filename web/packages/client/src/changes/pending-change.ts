@@ -16,15 +16,15 @@ export function isReplaced({ messageId }: MessageRef, other: MessageRef): boolea
   return messageId !== undefined && messageId !== (other.messageId ?? messageId);
 }
 
-/**
- * Applies pending changes in order and returns the result. All changes must be for this message.
- */
+/** Applies the pending changes of a message in order. It ignores those of other messages. */
 export function withChanges(
   message: Message,
   changes: readonly PendingChange[],
   selfId: string,
 ): Message {
-  return changes.reduce((state, change) => withChange(state, change, selfId), message);
+  return changes
+    .filter(({ roomId, seq }) => roomId === message.roomId && seq === message.seq)
+    .reduce((state, change) => withChange(state, change, selfId), message);
 }
 
 function withChange(message: Message, change: PendingChange, selfId: string): Message {

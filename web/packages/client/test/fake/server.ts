@@ -610,7 +610,16 @@ export class FakeServer {
     };
     response
       .writeHead(status, headers)
-      .end(JSON.stringify({ type: "about:blank", status, title: "No", detail: "Not now", code, message }));
+      .end(
+        JSON.stringify({
+          type: "about:blank",
+          status,
+          title: "No",
+          detail: "Not now",
+          code,
+          message,
+        }),
+      );
   }
 }
 

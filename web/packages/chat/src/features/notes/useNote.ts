@@ -16,10 +16,9 @@ export function useNote(roomId: string, seq: number): Message | null | undefined
   );
   const stored = cached === undefined ? pinned : cached;
   return useMemo(() => {
-    const changes = pending.filter((change) => change.roomId === roomId && change.seq === seq);
-    const message = stored && withChanges(stored, changes, client.userId);
+    const message = stored && withChanges(stored, pending, client.userId);
     return message && (message.note ? message : null);
-  }, [stored, pending, roomId, seq, client]);
+  }, [stored, pending, client]);
 }
 
 /** Returns the first line of a note without its formatting. */
@@ -27,5 +26,5 @@ export function useNoteTitle(note: Message | null | undefined): string {
   useParser();
   const users = useChatState((state) => state.users);
   const [line = ""] = /\S.{0,199}/u.exec(note?.content ?? "") ?? [];
-  return plainText(line.replace(/^#{1,3}[ \t]+/, ""), undefined, users);
+  return plainText(line, undefined, users, true);
 }

@@ -33,7 +33,7 @@ export function AssigneePicker({
   const [first, setFirst] = useState(chosen);
   const query = typed.trim();
   const { found, search } = useMembers(roomId, query);
-  const listed = [...new Set([...(query ? [] : [...first, ...found, ...chosen]), ...found])];
+  const listed = query ? found : [...new Set([...first, ...found, ...chosen])];
   const toggle = (userId: string) =>
     onChange(chosen.includes(userId) ? chosen.filter((id) => id !== userId) : [...chosen, userId]);
   const onKeyDown = (event: KeyboardEvent) => {

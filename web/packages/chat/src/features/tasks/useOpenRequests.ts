@@ -12,12 +12,7 @@ export function useOpenRequests(): Record<"owed" | "awaited", readonly Message[]
   const listed = useServerList(requestsOf(chat).list, (items) => items);
   const pending = useSyncExternalStore(changes.pending.subscribe, changes.pending.get);
   return useMemo(() => {
-    const messages = listed.map((message) => {
-      const own = pending.filter(
-        ({ roomId, seq }) => roomId === message.roomId && seq === message.seq,
-      );
-      return withChanges(message, own, userId);
-    });
+    const messages = listed.map((message) => withChanges(message, pending, userId));
     return {
       owed: messages.filter((message) => isOwed(message, userId)),
       awaited: messages.filter((message) => isAwaited(message, userId)),
