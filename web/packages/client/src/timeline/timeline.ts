@@ -19,6 +19,11 @@ import { PendingChangeOverlay } from "./pending-change-overlay.js";
 import type { RetainedRoom } from "./retained-room.js";
 import type { PageFetcher, ReplyOptions, TimelineSnapshot, TimelineView } from "./types.js";
 
+type TimelineEvents = Pick<
+  KodamaEvents,
+  "message" | "gap" | "restored" | "head" | "welcome" | "room"
+>;
+
 /** The client dependencies of a timeline. */
 export interface TimelineSource extends ReplyOptions {
   readonly api: Pick<KodamaApi, "messages"> & {
@@ -35,9 +40,9 @@ export interface TimelineSource extends ReplyOptions {
   /** The local changes that the server has not confirmed. */
   readonly pendingChanges: Readable<readonly PendingChange[]>;
   readonly outbox: Readable<readonly OutboxEntry[]>;
-  on<K extends keyof KodamaEvents>(
+  on<K extends keyof TimelineEvents>(
     event: K,
-    listener: (value: KodamaEvents[K]) => void,
+    listener: (value: TimelineEvents[K]) => void,
   ): () => void;
 }
 

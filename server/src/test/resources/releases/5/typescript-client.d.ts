@@ -2179,7 +2179,10 @@ export type MessageAction = {
     readonly reaction: string;
 } | {
     readonly kind: "delete" | "pin" | "unpin";
-} | PrivateMessageAction;
+} | PrivateMessageAction
+// now also the actions on tasks, approvals and notes
+// because a closed set needs a second list and event for each new action. Only the new methods create these.
+  | import("@kodama/client").RequestAction | { readonly kind: "shareAsNote" };
 export type PrivateMessageAction = {
     readonly kind: "save" | "unsave";
     readonly messageId: string;
