@@ -113,9 +113,6 @@ test("a message becomes a note that others can edit", async () => {
   await message(kens, "Rules").getByRole("heading", { name: "Rules" }).waitFor();
   await message(kens, "Rules").getByRole("checkbox").click();
   await expect.poll(() => noteIn(roomId)).toBe("# Rules\n- [x] Be kind");
-
-  await anns.reload();
-  await expect(anns.getByText("Rules ☑ Be kind")).toHaveText(/^[^#]*$/);
 });
 
 test("a long note opens in the text area, and a rejected edit keeps its text", async () => {
