@@ -26,9 +26,10 @@ enum MessageKind {
   CONFIRMATION(SampleScripts::confirmation),
   TASK(SampleScripts::task),
   APPROVAL(SampleScripts::approval),
-  NOTE(s -> s.send("note: true", "note: '*'")),
+  NOTE(SampleScripts::note),
   FORWARD(SampleScripts::forward),
   SCHEDULED(SampleScripts::scheduled),
+  SERIES(SampleScripts::series),
   STREAM(SampleScripts::stream),
   INTERRUPTED_STREAM(SampleScripts::interruptedStream),
   SLACK_BOT(SampleScripts::slackBot),
@@ -47,7 +48,7 @@ enum MessageKind {
    * servers must reject it while an older one runs.
    */
   private static final Map<MessageKind, String> GATED_SINCE =
-      Map.of(TASK, "0.6.0", APPROVAL, "0.6.0", NOTE, "0.6.0");
+      Map.of(TASK, "0.6.0", APPROVAL, "0.6.0", NOTE, "0.6.0", SERIES, "0.6.0");
 
   @SuppressWarnings("ImmutableEnumChecker") // The scripts are stateless.
   final Script script;

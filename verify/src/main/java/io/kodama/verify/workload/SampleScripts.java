@@ -185,6 +185,23 @@ final class SampleScripts {
         "request: {kind: '%s', status: 'open'}".formatted(kind));
   }
 
+  static void note(Sample s) throws IOException {
+    Sent note = s.send("note: true", "note: '*'");
+    s.change(s.room.reader, note, "PATCH", "content: 'Agenda', rev: 0", "content: 'Agenda'");
+  }
+
+  /** Cancels the series, because its first occurrence can be a minute away. */
+  static void series(Sample s) throws IOException {
+    JsonNode series =
+        s.call(
+            s.room.author,
+            "POST",
+            "/scheduled",
+            "room_id: '%s', client_id: '%s', content: 'Stand-up', ".formatted(s.room.id, s.newKey())
+                + "repeat: {kind: 'working_days', time: '09:30', time_zone: 'Asia/Tokyo'}");
+    s.call(s.room.author, "DELETE", "/scheduled/" + series.path("scheduled_id").asText(), "");
+  }
+
   static void scheduled(Sample s) throws IOException {
     String fields =
         "room_id: '%s', client_id: '%s', content: 'Later', ".formatted(s.room.id, s.newKey());
