@@ -20,6 +20,8 @@ final class RequestCheck implements GuaranteeCheck {
   /** The changes of the requests that have no outcome yet, by request and line. */
   private final Map<Long, Map<Long, Event.RequestChange>> changes = new HashMap<>();
 
+  private long concurrentRequests;
+
   @Override
   public void accept(Event event, long line) {
     switch (event) {
@@ -38,6 +40,9 @@ final class RequestCheck implements GuaranteeCheck {
     }
     Map<Long, Event.RequestChange> own = changes.getOrDefault(outcome.n(), Map.of());
     changes.remove(outcome.n());
+    if (isConcurrent(own.values())) {
+      concurrentRequests++;
+    }
     boolean mayBeReassigned =
         own.values().stream()
             .anyMatch(change -> change.action().equals(Event.ASSIGN) && !isRejected(change));
@@ -65,6 +70,21 @@ final class RequestCheck implements GuaranteeCheck {
     }
   }
 
+  /** Returns whether a response and a reassignment were in flight at the same time. */
+  private static boolean isConcurrent(Collection<Event.RequestChange> changes) {
+    for (Event.RequestChange assignment : changes) {
+      for (Event.RequestChange response : changes) {
+        if (assignment.action().equals(Event.ASSIGN)
+            && !response.action().equals(Event.ASSIGN)
+            && assignment.began() < response.at()
+            && response.began() < assignment.at()) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
   /** After several tries, an earlier one may have been applied. */
   private static boolean isRejected(Event.RequestChange change) {
     return change.status() / 100 == 4 && change.tries() == 1;
@@ -83,6 +103,6 @@ final class RequestCheck implements GuaranteeCheck {
 
   @Override
   public Verdict verdict() {
-    return findings.verdict();
+    return findings.verdict(concurrentRequests + " with a response during the reassignment");
   }
 }

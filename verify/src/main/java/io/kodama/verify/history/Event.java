@@ -284,10 +284,12 @@ public sealed interface Event {
   /**
    * The result of a change of a task or an approval. Requests are numbered separately.
    *
+   * @param began when the first attempt was sent
    * @param user the ID of the user who responds or is assigned
    * @param action the response, or {@link #ASSIGN}
    */
-  record RequestChange(long at, long n, String user, String action, int status, int tries)
+  record RequestChange(
+      long at, long began, long n, String user, String action, int status, int tries)
       implements Event {}
 
   /**

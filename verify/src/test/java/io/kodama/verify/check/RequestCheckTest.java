@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class RequestCheckTest {
 
   private static Event change(String user, String action, int status, int tries) {
-    return new Event.RequestChange(0, 0, user, action, status, tries);
+    return new Event.RequestChange(0, 0, 0, user, action, status, tries);
   }
 
   static Event outcome(long at, String status, Map<String, String> parts, String... owedBy) {
@@ -59,6 +59,19 @@ class RequestCheckTest {
 
     assertThat(violations(change("a", "declined", 409, 1), outcome)).isOne();
     assertThat(violations(change("a", "declined", 409, 2), outcome)).isZero();
+  }
+
+  @Test
+  void shouldCountOnlyRequestsWhoseReassignmentOverlapsAResponse() {
+    RequestCheck check = new RequestCheck();
+    for (long responseEnd : List.of(9L, 11L)) {
+      check.accept(new Event.RequestChange(responseEnd, 0, 0, "a", "done", 200, 1), 1);
+      check.accept(new Event.RequestChange(20, 10, 0, "c", Event.ASSIGN, 200, 1), 2);
+      check.accept(outcome(30, "open", Map.of("a", "done", "c", "open"), "c"), 3);
+    }
+
+    assertThat(check.verdict().checked()).isEqualTo(2);
+    assertThat(check.verdict().note()).isEqualTo("1 with a response during the reassignment");
   }
 
   @Test

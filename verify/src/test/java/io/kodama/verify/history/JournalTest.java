@@ -43,7 +43,7 @@ class JournalTest {
         new Event.Schedule(at, 9, 20),
         new Event.ScheduleResult(at, 9, "POST", 201, 1),
         new Event.ScheduledSeen(at, 9, true),
-        new Event.RequestChange(at, 9, "1", "done", 200, 1),
+        new Event.RequestChange(at, 2, 9, "1", "done", 200, 1),
         new Event.RequestOutcome(at, 9, JsonNodeFactory.instance.objectNode(), List.of("1"), true),
         new Event.Fault(at, "kill", "worker-1", true),
         new Event.Closed(at, 3, 1006, "gone"),
