@@ -11,7 +11,6 @@ import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.MessageReceipt;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.ChangePage;
@@ -60,13 +59,13 @@ public record MessageChangeRoutes(
     try {
       Message message =
           changes.submit(requireMembership(request), request, new Change.Edit(content, rev));
-      return ApiResponse.ok(
-          viewer.mayRead() ? personalize(viewer, message) : MessageReceipt.of(message, content));
+      return changes.toResponse(request, message, content);
     } catch (ApiException problem) {
       Message current = problem.conflictingMessage();
       throw current == null
           ? problem
-          : ApiException.editConflict(viewer.mayRead() ? personalize(viewer, current) : null);
+          : ApiException.editConflict(
+              viewer.mayRead() ? changes.personalize(viewer, current) : null);
     }
   }
 
@@ -76,15 +75,7 @@ public record MessageChangeRoutes(
     List<Message> found = seq == 0 ? List.of() : messages.readRange(room, seq, seq, 1);
     Message message =
         found.stream().findFirst().orElseThrow(() -> ApiException.notFound("message"));
-    Viewer viewer = request.viewer();
-    return ApiResponse.ok(
-        viewer.mayRead()
-            ? personalize(viewer, message)
-            : MessageReceipt.of(message, Viewer.WITHHELD));
-  }
-
-  private Message personalize(Viewer viewer, Message message) {
-    return store.withOwnReactions(viewer, List.of(message)).getFirst();
+    return changes.toResponse(request, message);
   }
 
   /**

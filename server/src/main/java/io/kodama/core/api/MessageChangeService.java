@@ -10,6 +10,8 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.MessageReceipt;
 import io.kodama.core.rules.ActingAs;
 import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.MessageChangeRules;
@@ -20,6 +22,7 @@ import io.kodama.core.store.MessageChangeStore.Outcome;
 import io.kodama.core.store.MessageChangeStore.RejectionReason;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore.Membership;
+import io.kodama.core.store.Viewer;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.MessageRequest;
@@ -105,6 +108,24 @@ public final class MessageChangeService {
         request.seqInPath(),
         request.expectedMessageId(),
         change);
+  }
+
+  /** Returns a message as the caller sees it, or a receipt if the caller may not read. */
+  public ApiResponse toResponse(ApiRequest request, Message message) {
+    return toResponse(request, message, "");
+  }
+
+  /**
+   * @param sentText the text of the request, which a receipt repeats
+   */
+  ApiResponse toResponse(ApiRequest request, Message message, String sentText) {
+    Viewer viewer = request.viewer();
+    return ApiResponse.ok(
+        viewer.mayRead() ? personalize(viewer, message) : MessageReceipt.of(message, sentText));
+  }
+
+  Message personalize(Viewer viewer, Message message) {
+    return store.withOwnReactions(viewer, List.of(message)).getFirst();
   }
 
   /** Like {@link #submit}, for an incoming webhook or a bot that manages the room. */

@@ -12,12 +12,9 @@ import io.kodama.core.intake.GatedDrafts;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.MessageReceipt;
 import io.kodama.core.rest.Routes;
-import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.RoomStore.Membership;
-import io.kodama.core.store.Viewer;
 import io.kodama.feature.notes.NoteVersionStore.Version;
 import io.kodama.model.Message;
 import io.kodama.platform.db.Slice;
@@ -25,11 +22,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a message into a note, and lists its versions. Notes are edited like other messages. */
-record NoteRoutes(
-    NoteVersionStore versions,
-    MessageChangeStore store,
-    MessageChangeService changes,
-    RoomAccess access)
+record NoteRoutes(NoteVersionStore versions, MessageChangeService changes, RoomAccess access)
     implements Routes {
 
   record VersionsResponse(
@@ -47,11 +40,7 @@ record NoteRoutes(
 
   private ApiResponse share(ApiRequest request) {
     Message note = changes.submit(requireMember(request), request, new Change.ShareAsNote());
-    Viewer viewer = request.viewer();
-    return ApiResponse.ok(
-        viewer.mayRead()
-            ? store.withOwnReactions(viewer, List.of(note)).getFirst()
-            : MessageReceipt.of(note, Viewer.WITHHELD));
+    return changes.toResponse(request, note);
   }
 
   /** The preview of a channel has no access, because earlier versions have removed text. */

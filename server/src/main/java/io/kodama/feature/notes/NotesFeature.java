@@ -11,8 +11,7 @@ public record NotesFeature(CoreServices core) implements Feature {
 
   @Override
   public void registerRoutes(ApiContext api) {
-    api.add(
-        new NoteRoutes(versions(), core.stores().changes(), api.messageChanges(), api.access()));
+    api.add(new NoteRoutes(versions(), api.messageChanges(), api.access()));
   }
 
   @Override

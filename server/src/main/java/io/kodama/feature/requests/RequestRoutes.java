@@ -15,14 +15,11 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.MessageReceipt;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.RoomStore.Membership;
-import io.kodama.core.store.Viewer;
-import io.kodama.model.Message;
 import io.kodama.model.MessageRequest;
 import io.kodama.model.MessageRequest.Assignee;
 import io.kodama.model.MessageRequest.Status;
@@ -64,7 +61,8 @@ record RequestRoutes(CoreStores stores, MessageChangeService changes, RoomAccess
       throw ApiException.invalid(String.valueOf(e.getMessage()));
     }
     requireAssignable(member.room().roomId(), request.seqInPath(), wanted);
-    return submit(member, request, new Change.SetRequest(wanted));
+    return changes.toResponse(
+        request, changes.submit(member, request, new Change.SetRequest(wanted)));
   }
 
   /** An assignee who has responded can stay after leaving the room. */
@@ -106,19 +104,11 @@ record RequestRoutes(CoreStores stores, MessageChangeService changes, RoomAccess
         };
     String seen =
         status.isDecision() ? RequestFields.required(body.content(), "content") : body.content();
-    return submit(member, request, new Change.RespondToRequest(status, seen));
+    Change response = new Change.RespondToRequest(status, seen);
+    return changes.toResponse(request, changes.submit(member, request, response));
   }
 
   private Membership requireMember(ApiRequest request) {
     return access.requireMember(request.roomInPath(), request.userId());
-  }
-
-  private ApiResponse submit(Membership member, ApiRequest request, Change change) {
-    Message message = changes.submit(member, request, change);
-    Viewer viewer = request.viewer();
-    return ApiResponse.ok(
-        viewer.mayRead()
-            ? stores.changes().withOwnReactions(viewer, List.of(message)).getFirst()
-            : MessageReceipt.of(message, Viewer.WITHHELD));
   }
 }
