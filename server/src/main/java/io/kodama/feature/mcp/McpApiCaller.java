@@ -36,20 +36,15 @@ record McpApiCaller(Api api, List<Endpoint> endpoints) {
     };
   }
 
-  /** Returns the response of an endpoint. The endpoint's audit declaration applies. */
+  /**
+   * Returns the response of an endpoint, whose audit declaration applies. The arguments that its
+   * path does not name are the query or the body.
+   */
   ObjectNode call(ApiRequest user, String method, String path, Map<String, Object> arguments) {
-    return call(user, method, path, arguments, arguments);
-  }
-
-  /** Like the other {@code call}, but the body has only its own fields. */
-  ObjectNode call(
-      ApiRequest user,
-      String method,
-      String path,
-      Map<String, Object> arguments,
-      Map<String, Object> body) {
     Map<String, String> parameters = new HashMap<>();
     arguments.forEach((name, value) -> parameters.put(name, value.toString()));
+    Map<String, Object> body = new HashMap<>(arguments);
+    body.keySet().removeIf(name -> (path + "/").contains("/:" + name + "/"));
     boolean isGet = method.equals("GET");
     ApiRequest request =
         new ApiRequest(

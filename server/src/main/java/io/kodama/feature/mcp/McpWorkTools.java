@@ -113,30 +113,26 @@ record McpWorkTools(McpApiCaller api, McpResultEnricher enricher) {
 
   private ObjectNode setTaskStatus(ApiRequest user, Map<String, Object> arguments) {
     Object status = RequestFields.required(arguments.get(STATUS), STATUS);
-    Map<String, Object> message = messageOf(arguments);
+    requireMessage(arguments);
     if (!List.of("done", "open").contains(status.toString())) {
       throw ApiException.invalid(
           "status must be done or open. Only the user can approve or decline.");
     }
-    return enricher.enrich(
-        user,
-        api.call(user, "PUT", MESSAGE_PATH + "/request/response", message, Map.of(STATUS, status)));
+    return call(user, "PUT", MESSAGE_PATH + "/request/response", arguments);
   }
 
   /** The API would also edit the user's other messages. A note never stops being a note. */
   private ObjectNode editNote(ApiRequest user, Map<String, Object> arguments) {
-    Object content = RequestFields.required(arguments.get(CONTENT), CONTENT);
+    RequestFields.required(arguments.get(CONTENT), CONTENT);
     if (!(arguments.get("rev") instanceof Number rev)
         || rev instanceof Double
         || rev.longValue() < 0) {
       throw ApiException.invalid("rev must be the rev of the note that you read, or 0");
     }
-    Map<String, Object> message = messageOf(arguments);
-    if (!api.call(user, "GET", MESSAGE_PATH, message).has("note")) {
+    if (!api.call(user, "GET", MESSAGE_PATH, requireMessage(arguments)).has("note")) {
       throw ApiException.invalid("seq must be the seq of a shared note");
     }
-    return enricher.enrich(
-        user, api.call(user, "PATCH", MESSAGE_PATH, message, Map.of(CONTENT, content, "rev", rev)));
+    return call(user, "PATCH", MESSAGE_PATH, arguments);
   }
 
   private ObjectNode schedule(ApiRequest user, Map<String, Object> arguments) {
@@ -145,7 +141,8 @@ record McpWorkTools(McpApiCaller api, McpResultEnricher enricher) {
     return call(user, "POST", "/scheduled", message);
   }
 
-  private static Map<String, Object> messageOf(Map<String, Object> arguments) {
+  /** Returns the arguments that identify a message. */
+  private static Map<String, Object> requireMessage(Map<String, Object> arguments) {
     Object seq = RequestFields.required(arguments.get(SEQ), SEQ);
     if (!seq.toString().matches("[1-9][0-9]*")) {
       throw ApiException.invalid("seq must be the seq of a message");
