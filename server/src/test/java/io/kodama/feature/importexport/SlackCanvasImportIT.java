@@ -12,6 +12,7 @@ import io.kodama.feature.importexport.imports.ImportFileFetcher;
 import io.kodama.feature.importexport.imports.ImportReport;
 import io.kodama.feature.importexport.imports.TestZips;
 import io.kodama.feature.importexport.imports.UserMapping;
+import io.kodama.model.Attachment;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
@@ -58,6 +59,14 @@ class SlackCanvasImportIT {
       Map.of(
           "/F1",
           HANDBOOK,
+          "/F4",
+          """
+          <div class="quip-canvas-content"><h1>Office</h1>\
+          <img src='http://localhost:PORT/collab-slack-blob/T1/F7?token=secret' alt='map.png_SLACK_FILE_ALT_PLACEHOLDER_F7'>\
+          <img src='/collab-slack-blob/T1/F8?size_name=original' alt='desk.png'>\
+          <img src='https://docs.example/logo.png' alt='Logo'></div>""",
+          "/collab-slack-blob/T1/F7",
+          "an image",
           "/F2",
           LONG_LINES.stream()
               .collect(
@@ -75,11 +84,14 @@ class SlackCanvasImportIT {
     slack.createContext(
         "/",
         call -> {
+          String path = call.getRequestURI().getPath();
           byte[] page =
               PAGES
-                  .getOrDefault(call.getRequestURI().getPath(), "<h1>Sign in</h1>")
+                  .getOrDefault(path, "<h1>Sign in</h1>")
+                  .replace("PORT", Integer.toString(slack.getAddress().getPort()))
                   .getBytes(UTF_8);
-          call.getResponseHeaders().add("Content-Type", "text/html");
+          call.getResponseHeaders()
+              .add("Content-Type", path.contains("blob") ? "image/png" : "text/html");
           call.sendResponseHeaders(200, page.length);
           call.getResponseBody().write(page);
           call.close();
@@ -176,6 +188,20 @@ class SlackCanvasImportIT {
     new PostgresRetentionStore(team.stores.database())
         .expire(note.roomId(), 30, UPDATED.plus(Duration.ofDays(29)));
     assertThat(team.messages(note.roomId())).noneMatch(Message::isDeleted);
+  }
+
+  @Test
+  void shouldAttachOrReportUploadedImages() throws Exception {
+    ImportReport report = importCanvases(canvas("F4", "C1", "C2"));
+
+    for (String room : List.of("general", "help")) {
+      Message note = team.messages(room(room)).getFirst();
+      assertThat(note.content()).isEqualTo("# Office\n[Logo](https://docs.example/logo.png)");
+      assertThat(note.files()).map(Attachment::name).containsExactly("map.png");
+    }
+    assertThat(report.details().toString())
+        .contains("desk.png is not in the export")
+        .doesNotContain("secret");
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.kodama.feature.importexport.imports.ImportSource.Sink;
 import io.kodama.feature.importexport.imports.SkipReason;
 import io.kodama.feature.importexport.imports.SourceFile;
 import io.kodama.feature.importexport.imports.SourceMessage;
+import io.kodama.feature.importexport.imports.slack.SlackCanvasConverter.Canvas;
 import io.kodama.model.MessageText;
 import io.kodama.platform.html.BoundedHtml;
 import io.kodama.platform.html.HtmlTooLargeException;
@@ -67,10 +68,10 @@ final class SlackCanvasParser {
     } else {
       List<String> targets = shares.stream().filter(room -> seen.add(room + "/" + id)).toList();
       SlackFields.checkCount(seen.size(), "canvases");
-      Optional<String> text =
+      Optional<Canvas> content =
           targets.isEmpty() ? Optional.empty() : convert(canvas, title, location);
       long updated = seconds(canvas.path("updated"));
-      for (String room : text.isPresent() ? targets : List.<String>of()) {
+      for (String room : content.isPresent() ? targets : List.<String>of()) {
         sink.message(
             new SourceMessage(
                 "slack:" + room,
@@ -80,11 +81,11 @@ final class SlackCanvasParser {
                 "canvas/" + id,
                 null,
                 false,
-                text.get(),
+                content.get().markdown(),
                 updated > created ? updated * 1_000 : 0,
                 rooms.isPinned(room, id),
                 List.of(),
-                List.of(),
+                content.get().images(),
                 true,
                 null));
       }
@@ -104,7 +105,7 @@ final class SlackCanvasParser {
   }
 
   /** Reports the canvas if it has no usable content. The URL holds a token, and is not reported. */
-  private Optional<String> convert(JsonNode canvas, String title, String location) {
+  private Optional<Canvas> convert(JsonNode canvas, String title, String location) {
     Optional<String> path = uploads.apply(name(canvas.path("id")));
     String url = canvas.path("url_private_download").asText("");
     try {
@@ -117,11 +118,11 @@ final class SlackCanvasParser {
         sink.skipped(Kind.OTHER, reason, location);
         return Optional.empty();
       }
-      String text =
-          new SlackCanvasConverter(new SlackExportMentionResolver(users, rooms, true))
-              .toMarkdown(readAll(content.get()), title);
-      if (!MessageText.isBlank(null, text)) {
-        return Optional.of(text);
+      Canvas converted =
+          new SlackCanvasConverter(new SlackExportMentionResolver(users, rooms, true), uploads)
+              .convert(readAll(content.get()), title);
+      if (!MessageText.isBlank(null, converted.markdown())) {
+        return Optional.of(converted);
       }
       sink.skipped(Kind.OTHER, SkipReason.EMPTY, location);
     } catch (IOException e) {
