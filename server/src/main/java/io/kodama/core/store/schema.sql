@@ -792,7 +792,7 @@ AS $function$
 BEGIN
   RETURN CASE jsonb_typeof(part)
     WHEN 'object' THEN (
-      SELECT coalesce(jsonb_object_agg(key, CASE key WHEN 'mentions' THEN value ELSE snapshot_without_user(value, erased) END), '{}')
+      SELECT coalesce(jsonb_object_agg(key, CASE WHEN key IN ('mentions', 'assignees') THEN value ELSE snapshot_without_user(value, erased) END), '{}')
       FROM jsonb_each(part))
     WHEN 'array' THEN (
       SELECT coalesce(jsonb_agg(snapshot_without_user(value, erased) ORDER BY ordinality), '[]')

@@ -12,7 +12,7 @@ message_changes:
   erasure: optional. The user is always removed from the voters of polls.
   retention: cleared
   hold: preserved
-  archive: included. In `messages.json`, `reactions.json` and `calls.json`.
+  archive: included. In `messages.json`, `reactions.json`, `calls.json` and `request-responses.json`.
   export: exported
   expiry: grows. At most one per message.
 

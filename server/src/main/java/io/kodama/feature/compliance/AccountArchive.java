@@ -6,6 +6,7 @@ import io.kodama.core.api.ApplicationFieldsView;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.store.MessageChangeStore.OwnReaction;
+import io.kodama.core.store.Viewer;
 import io.kodama.core.uploads.UploadPolicy;
 import io.kodama.core.user.ApplicationUserStore;
 import io.kodama.core.user.ProfileStore;
@@ -16,6 +17,7 @@ import io.kodama.feature.users.OwnUserView;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageExtras.Confirmations;
+import io.kodama.model.MessageRequest.Assignee;
 import io.kodama.model.Poll;
 import io.kodama.model.Revision;
 import io.kodama.model.Role;
@@ -28,13 +30,15 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Exports a user's personal data: account, profile, sessions and sign-in methods, rooms, messages,
- * files, reactions, votes, confirmations and saved messages. The archive contains no credentials.
+ * files, reactions, votes, confirmations, responses to requests and saved messages. The archive
+ * contains no credentials.
  */
 final class AccountArchive {
 
@@ -91,6 +95,20 @@ final class AccountArchive {
           summary.seq(),
           summary.timestamp(),
           Objects.requireNonNull(summary.extras().call()).durationSeconds());
+    }
+  }
+
+  /** The user's own response, without the text of the requester. */
+  record RequestResponseView(
+      RoomId roomId, long seq, String status, @Nullable Instant respondedAt) {
+    static RequestResponseView of(Message message, UserId user) {
+      Assignee assignee =
+          Objects.requireNonNull(message.extras().request()).assignee(user).orElseThrow();
+      return new RequestResponseView(
+          message.roomId(),
+          message.seq(),
+          assignee.status().name().toLowerCase(Locale.ROOT),
+          assignee.respondedAt());
     }
   }
 
@@ -153,6 +171,15 @@ final class AccountArchive {
             }
           });
       addParticipation(file, store, user, stays.stream().map(MembershipPeriod::room).toList());
+      file.addList(
+          "request-responses.json",
+          () -> {
+            for (MembershipPeriod stay : stays) {
+              file.writeItems(
+                  from -> store.listAnsweredRequests(stay.room(), user, from),
+                  message -> RequestResponseView.of(message, user));
+            }
+          });
       file.add("activity.json", store.describeActivity(user).getBytes(StandardCharsets.UTF_8));
       FeatureData data = new FeatureData();
       features.forEach(feature -> feature.exportUserData(user, data));
@@ -193,14 +220,22 @@ final class AccountArchive {
   }
 
   /**
-   * A former member must not see the reactions, replies, pins, votes and confirmations that a
-   * message has now.
+   * A former member must not see the reactions, replies, pins, votes, confirmations and request
+   * that a message has now, or what others have since written in a note.
    */
   private static Message visibleVersion(Message message, MembershipPeriod stay) {
-    if (stay.leftAt() == null) {
+    Instant leftAt = stay.leftAt();
+    if (leftAt == null) {
       return message;
     }
-    MessageExtras extras = message.extras();
+    Instant editedAt = message.revision().editedAt();
+    if (message.extras().note() != null && editedAt != null && editedAt.isAfter(leftAt)) {
+      return message
+          .edited(Viewer.WITHHELD, List.of(), editedAt)
+          .with(MessageExtras.NONE.withNote(MessageExtras.Note.NEW))
+          .with(new Revision(0, null, null, List.of(), null));
+    }
+    MessageExtras extras = message.extras().withRequest(null);
     Poll poll = extras.poll();
     if (poll != null) {
       List<String> options = poll.options().stream().map(Poll.Option::text).toList();
@@ -209,8 +244,6 @@ final class AccountArchive {
     if (extras.confirmations() != null) {
       extras = extras.withConfirmations(Confirmations.REQUESTED);
     }
-    return message
-        .with(extras)
-        .with(new Revision(0, message.revision().editedAt(), null, List.of(), null));
+    return message.with(extras).with(new Revision(0, editedAt, null, List.of(), null));
   }
 }

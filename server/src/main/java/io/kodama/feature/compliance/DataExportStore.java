@@ -35,6 +35,7 @@ public record DataExportStore(ChatDatabase database) {
   private static final Sql DESCRIBE_USER_ACTIVITY = Sql.of("describe_user_activity");
   private static final Sql LIST_USER_RESPONSES = Sql.of("list_user_responses");
   private static final Sql LIST_USER_CALLS = Sql.of("list_user_calls");
+  private static final Sql LIST_USER_REQUESTS = Sql.of("list_user_requests");
 
   /**
    * The number of a room's messages that are scanned per chunk, because a user's messages may be
@@ -107,10 +108,28 @@ public record DataExportStore(ChatDatabase database) {
 
   /** Returns the summary messages of the calls that a user started or joined in a room. */
   Chunk<Message> listCalls(Room room, UserId user, long from) {
+    return listSelected(LIST_USER_CALLS, room, user, from);
+  }
+
+  /** Returns the tasks that a user has finished in a room, and the approvals that they decided. */
+  Chunk<Message> listAnsweredRequests(Room room, UserId user, long from) {
+    Chunk<Message> found = listSelected(LIST_USER_REQUESTS, room, user, from);
+    // A request can be reassigned or removed between the two reads.
+    return new Chunk<>(
+        found.items().stream()
+            .filter(
+                message ->
+                    message.extras().request() != null
+                        && message.extras().request().assignee(user).isPresent())
+            .toList(),
+        found.next());
+  }
+
+  private Chunk<Message> listSelected(Sql seqs, Room room, UserId user, long from) {
     long upTo = from + SCAN_WINDOW;
     List<Message> found =
         database
-            .query(LIST_USER_CALLS)
+            .query(seqs)
             .set("room_id", room.roomId())
             .set("after", from)
             .set("up_to", upTo)

@@ -22,6 +22,12 @@ ORDER BY r.seq, r.kind
 SELECT seq FROM message_changes
 WHERE room_id = :room_id AND seq > :after AND seq <= :up_to AND extras -> 'call' -> 'users' @> to_jsonb(:user_id::bigint) ORDER BY seq
 
+-- name: list_user_requests
+-- The requests to which the user has responded. Their details also stay in this database.
+SELECT seq FROM message_changes
+WHERE room_id = :room_id AND seq > :after AND seq <= :up_to AND extras -> 'request' IS NOT NULL AND :user_id = ANY (request_responders(extras))
+ORDER BY seq
+
 -- name: describe_user_activity
 -- The content of activity.json. The URL of a webhook is a credential.
 SELECT json_build_object(

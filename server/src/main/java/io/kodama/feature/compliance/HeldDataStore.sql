@@ -8,7 +8,10 @@ FROM users u LEFT JOIN held_people h USING (user_id) WHERE user_id = ANY (:user_
 
 -- name: list_held_versions
 SELECT s.room_id, s.seq, s.message_id, s.user_id, {snapshot}, s.number, s.replaced_at
-FROM (SELECT * FROM held_messages WHERE number > :after AND (room_id = :room_id OR user_id = :user_id) ORDER BY number LIMIT :limit) s
+FROM (
+  SELECT * FROM held_messages
+  WHERE number > :after AND (room_id = :room_id OR :user_id::bigint = ANY (user_id || request_responders(snapshot -> 'details' -> 'extras')))
+  ORDER BY number LIMIT :limit) s
 {snapshot_details} ORDER BY s.number
 
 -- name: list_held_responses

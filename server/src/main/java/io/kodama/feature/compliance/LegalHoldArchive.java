@@ -3,9 +3,11 @@ package io.kodama.feature.compliance;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.records.MessageRecord;
 import io.kodama.core.records.MessageRecordReader;
+import io.kodama.core.store.Chunk;
 import io.kodama.feature.compliance.DataExportStore.MembershipPeriod;
 import io.kodama.feature.compliance.HeldTextStore.Text;
 import io.kodama.feature.compliance.LegalHoldStore.LegalHold;
+import io.kodama.model.Message;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
 
@@ -70,24 +73,31 @@ final class LegalHoldArchive {
     if (user == null) {
       RoomId room = Objects.requireNonNull(hold.roomId());
       people.addAll(held.listMembers(room));
-      writeMessages(stores.rooms().find(room).stream().toList());
+      writeMessages(
+          "messages.json",
+          stores.rooms().find(room).stream().toList(),
+          (one, from) -> current.listMessages(one, null, from));
     } else {
       List<Room> rooms =
           current.listMemberships(user).stream().map(MembershipPeriod::room).toList();
       people.add(user);
-      writeMessages(rooms);
+      writeMessages("messages.json", rooms, (room, from) -> current.listMessages(room, user, from));
+      writeMessages(
+          "requests.json", rooms, (room, from) -> current.listAnsweredRequests(room, user, from));
       AccountArchive.addParticipation(zip, current, user, rooms);
     }
   }
 
-  private void writeMessages(List<Room> rooms) throws IOException {
+  private void writeMessages(
+      String file, List<Room> rooms, BiFunction<Room, Long, Chunk<Message>> chunks)
+      throws IOException {
     MessageRecordReader records = new MessageRecordReader(stores.changes());
     zip.addList(
-        "messages.json",
+        file,
         () -> {
           for (Room room : rooms) {
             zip.writeItems(
-                from -> current.listMessages(room, hold.userId(), from),
+                from -> chunks.apply(room, from),
                 message -> {
                   MessageRecord record = records.read(zip.recordAttachments(message));
                   return naming(record.users(), record);

@@ -25,8 +25,8 @@ SELECT hold_id, room_id, user_id FROM legal_holds WHERE released_at IS NOT NULL 
 -- name: delete_held_messages
 -- Deletes a batch of messages that no other hold retains.
 DELETE FROM held_messages WHERE number IN (
-  SELECT number FROM held_messages
-  WHERE (room_id = :room_id OR user_id = :user_id) AND NOT is_held(room_id, user_id) LIMIT :limit)
+  SELECT number FROM (SELECT number, room_id, user_id || request_responders(snapshot -> 'details' -> 'extras') AS custodian_ids FROM held_messages) m
+  WHERE (room_id = :room_id OR :user_id::bigint = ANY (custodian_ids)) AND NOT is_text_held(room_id, custodian_ids) LIMIT :limit)
 
 -- name: delete_held_files
 -- Deletes a batch of files that no other hold retains, and queues their content for deletion.

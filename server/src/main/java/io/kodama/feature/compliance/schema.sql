@@ -190,10 +190,14 @@ AS $function$
     UNION ALL SELECT d.room_id, h.user_id FROM holds h, deleted_rooms d WHERE h.user_id IS NOT NULL),
   details AS NOT MATERIALIZED (
     SELECT c.* FROM written JOIN messages USING (room_id, user_id) JOIN message_changes c USING (room_id, seq)),
+  answered AS (
+    SELECT c.* FROM written w JOIN message_changes c USING (room_id)
+    WHERE c.extras -> 'request' IS NOT NULL AND w.user_id = ANY (request_responders(c.extras))),
   snapshots AS (
     SELECT snapshot FROM held_messages WHERE snapshot -> 'details' IS NOT NULL
     UNION ALL SELECT c.extras FROM holds JOIN message_changes c USING (room_id) WHERE c.extras IS NOT NULL
     UNION ALL SELECT jsonb_build_array(mentions, replies, extras) FROM details WHERE num_nonnulls(mentions, replies, extras) > 0
+    UNION ALL SELECT jsonb_build_array(mentions, replies, extras) FROM answered
     UNION ALL SELECT c.extras FROM written w JOIN message_changes c ON c.room_id = w.room_id AND c.sent_by = w.user_id
       WHERE EXISTS (SELECT FROM remote_authors))
   SELECT user_id FROM (
@@ -202,6 +206,7 @@ AS $function$
     UNION ALL SELECT m.user_id FROM holds JOIN held_members m USING (room_id)
     UNION ALL SELECT user_id FROM held_messages
     UNION ALL SELECT user_id FROM held_responses
+    UNION ALL SELECT coalesce(m.user_id, a.sent_by) FROM answered a LEFT JOIN messages m USING (room_id, seq)
     UNION ALL SELECT user_id FROM details JOIN reactions USING (room_id, seq) WHERE is_on
     UNION ALL SELECT user_id FROM details JOIN message_responses USING (room_id, seq) WHERE choices <> 0 AND is_named_response(kind, extras)
     -- A message in the external store can name any member of its room. The members of a deleted room are unknown.
@@ -235,7 +240,7 @@ CREATE FUNCTION hold_message(m messages, c message_changes, is_removed boolean)
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  IF m.message_type <> 'deleted' AND is_held(m.room_id, m.user_id) THEN
+  IF m.message_type <> 'deleted' AND is_text_held(m.room_id, m.user_id || request_responders(c.extras)) THEN
     INSERT INTO held_messages (room_id, seq, message_id, user_id, message_type, content, accepted_at, snapshot)
     VALUES (m.room_id, m.seq, m.message_id, m.user_id, m.message_type, m.content, m.accepted_at, message_snapshot(m.client_id, c));
   END IF;
@@ -465,3 +470,14 @@ CREATE FUNCTION is_text_held(room bigint, custodians bigint[])
  LANGUAGE sql
  STABLE
 RETURN (EXISTS (SELECT FROM legal_holds WHERE ((legal_holds.released_at IS NULL) AND ((legal_holds.room_id = is_text_held.room) OR (legal_holds.user_id = ANY (is_text_held.custodians))))));
+
+-- The assignees who have finished, approved or declined a request. Their holds cover its message.
+CREATE FUNCTION request_responders(extras jsonb)
+ RETURNS bigint[]
+ LANGUAGE sql
+ IMMUTABLE
+AS $function$
+  SELECT ARRAY(
+    SELECT (assignee ->> 0)::bigint FROM jsonb_array_elements(extras #> '{request,assignees}') assignee
+    WHERE assignee ->> 1 IN ('DONE', 'APPROVED', 'DECLINED'))
+$function$;

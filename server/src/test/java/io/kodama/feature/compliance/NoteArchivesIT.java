@@ -35,7 +35,7 @@ class NoteArchivesIT {
   }
 
   private void edit(ApiUser user, String content) {
-    long rev = author.get(note).json().path("rev").asLong();
+    long rev = user.get(note).json().path("rev").asLong();
     assertThat(user.patch(note, Map.of("content", content, "rev", rev)).status()).isEqualTo(200);
   }
 
@@ -46,6 +46,20 @@ class NoteArchivesIT {
                 .json("note-versions.json")
                 .findValuesAsText("content"))
         .containsExactly("by the editor");
+  }
+
+  @Test
+  void shouldNotExportLaterEditsToAnAuthorWhoHasLeft() {
+    String members = "/rooms/" + room + "/members/";
+    assertThat(author.delete(members + author.id()).status()).isEqualTo(204);
+    edit(editor, "zqxlaterk");
+
+    DownloadedArchive archive = DownloadedArchive.download(author, "/users/me/archive");
+
+    assertThat(archive.json("messages.json").findValuesAsText("content")).containsExactly("…");
+    assertThat(archive.json("note-versions.json").findValuesAsText("content"))
+        .contains("by the author")
+        .doesNotContain("zqxlaterk");
   }
 
   @ParameterizedTest

@@ -54,13 +54,13 @@ WHERE c.room_id = d.room_id AND c.seq = d.seq AND c.sent_by IS NULL
   OR has_sent_extras(c.extras))
 
 -- name: delete_details
--- Retains the rows that threads, file lists, unread counts and streams need to find or count a message, and those whose
+-- Retains the rows that threads, file lists, unread counts, streams and archives need to find or count a message, and those whose
 -- deletion removes votes, confirmations or forwarded files (V61). An outgoing webhook that has not received a change yet
 -- needs its time.
 DELETE FROM message_changes c USING unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)
 CROSS JOIN LATERAL (SELECT expired_seq FROM rooms WHERE room_id = d.room_id LIMIT 1) r
 WHERE c.room_id = d.room_id AND c.seq = d.seq AND num_nonnulls(c.thread_seq, c.replies, c.files, c.skipped, c.shown_seq) = 0
-  AND coalesce(c.extras -> 'streaming', c.extras -> 'stream_end') IS NULL
+  AND coalesce(c.extras -> 'streaming', c.extras -> 'stream_end', c.extras -> 'request') IS NULL
   AND NOT EXISTS (SELECT FROM listeners l WHERE l.room_id = c.room_id AND l.done_rev < c.rev AND c.seq > r.expired_seq)
   AND c.quiet IS NOT TRUE AND NOT has_sent_extras(c.extras) AND (NOT c.deleted OR c.seq <= r.expired_seq)
 
