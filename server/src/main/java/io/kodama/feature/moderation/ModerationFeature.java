@@ -35,7 +35,7 @@ public record ModerationFeature(CoreServices core) implements Feature {
             JOB,
             () -> {
               open.set(reports.countOpen());
-              reports.expireInDeletedRooms(
+              reports.expireCopies(
                   core.teamSettings().current().retentionDays(), core.clock().instant());
             });
   }

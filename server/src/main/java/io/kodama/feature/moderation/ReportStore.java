@@ -39,7 +39,7 @@ public record ReportStore(ChatDatabase database) {
   private static final Sql LIST_USER_REPORTS = Sql.of("list_user_reports");
   private static final Sql SET_REPORT_STATE = Sql.of("set_report_state");
   private static final Sql COUNT_OPEN_REPORTS = Sql.of("count_open_reports");
-  private static final Sql EXPIRE_IN_DELETED_ROOMS = Sql.of("expire_in_deleted_rooms");
+  private static final Sql EXPIRE_COPIES = Sql.of("expire_copies");
 
   /**
    * A report as administrators see it.
@@ -205,9 +205,12 @@ public record ReportStore(ChatDatabase database) {
     return database.query(COUNT_OPEN_REPORTS).single(row -> row.getLong(1));
   }
 
-  /** Applies retention to the reports of deleted rooms. A trigger applies it to all others. */
-  void expireInDeletedRooms(int serverDays, Instant now) {
-    database.query(EXPIRE_IN_DELETED_ROOMS).set("days", serverDays).set("now", now).update();
+  /**
+   * Applies retention to the reports of edited notes and of deleted rooms. A trigger applies it to
+   * all others.
+   */
+  void expireCopies(int serverDays, Instant now) {
+    database.query(EXPIRE_COPIES).set("days", serverDays).set("now", now).update();
   }
 
   List<ExportedReport> export(UserId reporter) {

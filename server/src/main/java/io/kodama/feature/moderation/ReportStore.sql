@@ -1,10 +1,13 @@
 -- name: insert_report
 -- The lock orders this statement with retention and with the deletion of the room, which update the room's reports.
 -- The reporter has not seen the Slack source.
-INSERT INTO reports (report_id, room_id, seq, message_id, author_id, message_type, content, accepted_at, snapshot, reporter_id, reason, created_at)
-SELECT :report_id, room_id, seq, m.message_id, m.user_id, m.message_type, CASE WHEN seq > r.expired_seq THEN m.content END, m.accepted_at,
+INSERT INTO reports (report_id, room_id, seq, message_id, author_id, message_type, content, accepted_at, note_edited_at, snapshot, reporter_id,
+  reason, created_at)
+SELECT :report_id, room_id, seq, m.message_id, m.user_id, m.message_type,
+  CASE WHEN seq > r.expired_seq OR note.edited_at IS NOT NULL THEN m.content END, m.accepted_at, note.edited_at,
   message_snapshot(m.client_id, c) #- ARRAY['details', 'extras', 'source'], :reporter_id, :reason, :now
 FROM rooms r JOIN messages m USING (room_id) LEFT JOIN message_changes c USING (room_id, seq)
+LEFT JOIN LATERAL (SELECT c.edited_at WHERE c.extras -> 'note' IS NOT NULL) note ON true
 WHERE room_id = :room_id AND seq = :seq AND m.message_type <> 'deleted' FOR SHARE OF r
 ON CONFLICT (room_id, seq, reporter_id) DO NOTHING
 
@@ -33,9 +36,10 @@ RETURNING room_id, author_id, seq
 -- name: count_open_reports
 SELECT count(*) FROM reports WHERE state = 'open'
 
--- name: expire_in_deleted_rooms
-UPDATE reports SET content = NULL WHERE room_deleted AND content IS NOT NULL
-  AND accepted_at < :now::timestamptz - nullif(coalesce(retention_days, :days::integer), 0) * interval '24 hours'
+-- name: expire_copies
+UPDATE reports r SET content = NULL WHERE (room_deleted OR note_edited_at IS NOT NULL) AND content IS NOT NULL
+  AND coalesce(note_edited_at, accepted_at) < :now::timestamptz - interval '24 hours'
+    * nullif(coalesce(retention_days, (SELECT days FROM room_retention WHERE room_id = r.room_id), :days::integer), 0)
 
 -- name: erase_user
 -- A reaction can be any word, so one that only this user made is removed as well.

@@ -21,12 +21,15 @@ CREATE TABLE reports (
   state_changed_at timestamptz NOT NULL DEFAULT now(),
   -- The result of message_snapshot(). Null once the content is erased, and in rows of 0.3.0.
   snapshot jsonb,
+  -- For an edited note, the time of the reported version, from which the retention of the copy counts.
+  note_edited_at timestamptz,
   CONSTRAINT reports_pkey PRIMARY KEY (report_id),
   CONSTRAINT reports_room_id_seq_reporter_id_key UNIQUE (room_id, seq, reporter_id),
   CONSTRAINT reports_state_check CHECK (state = ANY (ARRAY['open'::text, 'closed'::text]))
 );
 CREATE INDEX reports_by_state ON reports (state, report_id);
 CREATE INDEX reports_of_deleted_rooms ON reports (accepted_at) WHERE room_deleted AND content IS NOT NULL;
+CREATE INDEX reports_of_notes ON reports (note_edited_at) WHERE note_edited_at IS NOT NULL AND content IS NOT NULL;
 -- Trigger report_change_held: feature.compliance
 -- Trigger report_snapshot_erased: feature.moderation
 -- Trigger reports_erased_under_hold: feature.compliance
@@ -95,7 +98,7 @@ CREATE FUNCTION expire_reports()
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  UPDATE reports SET content = NULL WHERE room_id = NEW.room_id AND seq <= NEW.expired_seq AND content IS NOT NULL;
+  UPDATE reports SET content = NULL WHERE room_id = NEW.room_id AND seq <= NEW.expired_seq AND content IS NOT NULL AND note_edited_at IS NULL;
   RETURN NULL;
 END
 $function$;

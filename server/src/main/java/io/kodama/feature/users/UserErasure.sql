@@ -26,5 +26,6 @@ SELECT room_id FROM room_members WHERE user_id = :user_id ORDER BY room_id
 SELECT former FROM users WHERE user_id = :user_id FOR UPDATE
 
 -- name: erase_reported_messages
--- The copies of a user's messages in reports.
-UPDATE reports SET content = NULL WHERE author_id = :user_id AND content IS NOT NULL
+-- The copies of a user's messages in reports. The copy of a note belongs to the editor of that version.
+UPDATE reports SET content = NULL
+WHERE coalesce((snapshot #>> ARRAY['details', 'extras', 'note', 'editor'])::bigint, author_id) = :user_id AND content IS NOT NULL

@@ -1,5 +1,9 @@
 package io.kodama.feature.moderation;
 
+import io.kodama.model.MessageRequest;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.core.store.MessageChangeStore.Outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -155,10 +159,70 @@ class ReportsIT extends ModerationScenario {
     expect(204, owner.delete(room));
     expect(204, admin.delete("/admin/reports/" + id + "/message"));
 
-    store.expireInDeletedRooms(1, inDays(9));
+    store.expireCopies(1, inDays(9));
     assertThat(stored().content()).isEqualTo("buy now");
-    store.expireInDeletedRooms(0, inDays(11));
+    store.expireCopies(0, inDays(11));
     assertThat(stored().content()).isEqualTo("—");
+  }
+
+  /** Sends a note, edits it as the owner 20 days later, and returns its path. */
+  private String editOldNote(String content) {
+    send(ben, room, "agenda");
+    String note = room + "/messages/2";
+    expect(200, ben.put(note + "/note", Map.of()));
+    editNote(owner, content, inDays(20));
+    return note;
+  }
+
+  private void editNote(ApiUser user, String content, Instant at) {
+    long rev = user.get(room + "/messages/2").json().path("rev").asLong();
+    Change edit = new Change.Edit(content, rev);
+    var request = new ChangeRequest(roomId, 2, user.userId(), edit, false, Instant.EPOCH, at);
+    assertThat(api.stores().changes().apply(List.of(request)).getFirst())
+        .isInstanceOf(Outcome.Done.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldKeepAReportedVersionOfANoteForTheRetentionPeriod(boolean isOutsideHistory) {
+    retention.setRetentionDays(roomId, OptionalInt.of(10), Actor.OPERATOR, Instant.now());
+    String note = editOldNote("an insult");
+    if (isOutsideHistory) {
+      retention.expire(roomId, 0, inDays(21));
+    }
+    id = expect(201, ann.post(note + "/report", SPAM)).text("report_id");
+    editNote(ben, "harmless", inDays(25));
+
+    retention.expire(roomId, 0, inDays(29));
+    store.expireCopies(0, inDays(29));
+    assertThat(stored().content()).isEqualTo("an insult");
+    store.expireCopies(0, inDays(31));
+    assertThat(stored().content()).isEqualTo("—");
+  }
+
+  @Test
+  void shouldEraseAReportedVersionOfANoteWithItsEditor() {
+    id = expect(201, ann.post(editOldNote("an insult") + "/report", SPAM)).text("report_id");
+
+    expect(204, admin.delete("/admin/users/" + ben.id() + "?messages=delete"));
+    assertThat(stored().content()).isEqualTo("an insult");
+    expect(204, admin.delete("/admin/users/" + owner.id() + "?messages=delete"));
+    assertThat(stored().content()).isEqualTo("—");
+  }
+
+  @Test
+  void shouldNotShowARequestAsApprovedAfterItsApproverIsDeleted() {
+    Map<String, Object> approval = Map.of("kind", "approval", "assignee_ids", List.of(ann.id()));
+    expect(200, ben.put(message + "/request", approval));
+    expect(
+        200,
+        ann.put(message + "/request/response", Map.of("status", "declined", "content", "buy now")));
+    id = expect(201, owner.post(message + "/report", SPAM)).text("report_id");
+
+    expect(204, admin.delete("/admin/users/" + ann.id() + "?messages=delete"));
+
+    assertThat(stored().record().message().extras().request().status())
+        .isEqualTo(MessageRequest.Status.DECLINED);
   }
 
   @Test
