@@ -8773,7 +8773,8 @@ paths:
 
         - `account.json`, `sign-ins.json` (with MCP tokens and notification settings), `activity.json` and, if the caller has an avatar, `picture.jpg`.
         - `rooms.json`, `messages.json` (the caller's own messages), `reactions.json`, `responses.json` (confirmations, and votes that are
-          not anonymous), `calls.json`, `note-versions.json`, `saved.json` and `scheduled.json`, each with one item per line.
+          not anonymous), `calls.json`, `request-responses.json` (finished tasks and decided approvals), `note-versions.json`,
+          `saved.json` and `scheduled.json`, each with one item per line.
         - `sidebar.json` and, if the caller has such data, `usernames.json`, `email.json`, `usage.json`, `drafts.json`,
           `groups.json`, `moderation.json`, `ldap.json` and `scim.json`.
         - `files/`, with the files that the caller uploaded.
@@ -9018,6 +9019,7 @@ paths:
         - `people.json`: every user that the archive names, and the members of a held room.
         - `messages.json`: the records of the current messages. A record is a `Message` with `record_version` and, if it has any,
           `responses` (each a `MessageResponse`), `slack_source` and `links_removed`. It never names an anonymous voter.
+        - `requests.json`: the records of the current tasks and approvals to which a held user has responded.
         - `earlier.json`: the records of messages before they were changed, deleted or expired. Each was current until `replaced_at`.
         - `earlier-responses.json`: withdrawn, changed and erased responses, each with `room_id`, `seq` and `ended_at`.
         - `scheduled.json`, `rooms.json`, `threads.json`, `reports.json` and `profiles.json`: scheduled messages, room names and topics, the titles and

@@ -1,9 +1,5 @@
 package io.kodama.feature.moderation;
 
-import io.kodama.model.MessageRequest;
-import io.kodama.core.store.MessageChangeStore.Change;
-import io.kodama.core.store.MessageChangeStore.ChangeRequest;
-import io.kodama.core.store.MessageChangeStore.Outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,8 +7,12 @@ import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.core.store.MessageChangeStore.Outcome;
 import io.kodama.core.store.Right;
 import io.kodama.feature.compliance.PostgresRetentionStore;
+import io.kodama.model.MessageRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
