@@ -44,8 +44,8 @@ public record BackendMessageGuard(SendingRules rules, MessageStore messages) {
     }
     // A message that is committed after this read must not be changed without the check.
     Message message =
-        messages.readRange(member.room().roomId(), seq, seq, 1).stream()
-            .findFirst()
+        messages
+            .find(member.room().roomId(), seq)
             .orElseThrow(() -> ApiException.notFound("message"));
     if (rules.isBackendType(message.messageType())) {
       throw MessageSubmitter.toProblem(Reason.BACKEND_TYPE);

@@ -81,10 +81,7 @@ public final class HistoryRoutes implements Routes {
     RoomId room = request.roomInPath();
     long seq = request.seqInPath();
     access.requireReader(request);
-    List<Message> found = seq == 0 ? List.of() : messages.readRange(room, seq, seq, 1);
-    if (found.isEmpty()) {
-      throw ApiException.notFound("message");
-    }
-    return ApiResponse.ok(changes.withOwnReactions(request.viewer(), found).getFirst());
+    Message message = messages.find(room, seq).orElseThrow(() -> ApiException.notFound("message"));
+    return ApiResponse.ok(changes.withOwnReactions(request.viewer(), List.of(message)).getFirst());
   }
 }

@@ -71,10 +71,10 @@ public record MessageChangeRoutes(
 
   private ApiResponse read(ApiRequest request) {
     RoomId room = requireMembership(request).room().roomId();
-    long seq = request.seqInPath();
-    List<Message> found = seq == 0 ? List.of() : messages.readRange(room, seq, seq, 1);
     Message message =
-        found.stream().findFirst().orElseThrow(() -> ApiException.notFound("message"));
+        messages
+            .find(room, request.seqInPath())
+            .orElseThrow(() -> ApiException.notFound("message"));
     return changes.toResponse(request, message);
   }
 

@@ -99,6 +99,11 @@ public interface MessageStore {
    */
   List<Message> readRange(RoomId room, long fromSeq, long toSeq, int limit);
 
+  /** Reads one message with all fields, also if it is deleted. */
+  default Optional<Message> find(RoomId room, long seq) {
+    return seq < 1 ? Optional.empty() : readRange(room, seq, seq, 1).stream().findFirst();
+  }
+
   /** Returns a copy of a text or file message, if the reader is a member of its room. */
   Optional<MessageExtras.Forwarded> readForForward(UserId reader, RoomId room, long seq);
 

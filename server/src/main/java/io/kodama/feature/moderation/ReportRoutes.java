@@ -22,7 +22,6 @@ import io.kodama.feature.moderation.ReportStore.Report;
 import io.kodama.feature.moderation.ReportStore.State;
 import io.kodama.model.Message;
 import io.kodama.model.MessageText;
-import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
 import java.time.InstantSource;
@@ -81,7 +80,9 @@ public record ReportRoutes(
     String reason = parseReason(request.body(ReportRequest.class).reason());
     limits.checkMessageChange(reporter);
     Message message =
-        findMessage(request.roomInPath(), request.seqInPath())
+        stores
+            .messages()
+            .find(request.roomInPath(), request.seqInPath())
             .filter(request::expects)
             .orElseThrow(() -> ApiException.notFound("message"));
     long id = ids.getAsLong();
@@ -104,12 +105,6 @@ public record ReportRoutes(
           "reason must have 1 to " + MAX_REASON_LENGTH + " characters of visible text");
     }
     return reason;
-  }
-
-  private Optional<Message> findMessage(RoomId room, long seq) {
-    return seq == 0
-        ? Optional.empty()
-        : stores.messages().readRange(room, seq, seq, 1).stream().findFirst();
   }
 
   private ApiResponse list(ApiRequest request) {
@@ -139,7 +134,7 @@ public record ReportRoutes(
         stores
             .rooms()
             .find(report.roomId())
-            .flatMap(room -> findMessage(room.roomId(), report.seq()));
+            .flatMap(room -> stores.messages().find(room.roomId(), report.seq()));
     if (message.isPresent() && !message.get().isDeleted()) {
       changes.deleteAsAdministrator(
           message.get(), Action.REPORTED_MESSAGE_DELETED.on(report.reportId()));

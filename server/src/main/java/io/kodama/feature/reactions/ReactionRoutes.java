@@ -95,13 +95,10 @@ final class ReactionRoutes implements Routes {
       throw ApiException.invalid("cursor requires the reaction parameter");
     }
     access.requireReader(request);
-    List<Message> found = seq == 0 ? List.of() : messages.readRange(room, seq, seq, 1);
-    if (found.isEmpty()) {
-      throw ApiException.notFound("message");
-    }
+    Message message = messages.find(room, seq).orElseThrow(() -> ApiException.notFound("message"));
     List<ReactionView> reactions = new ArrayList<>();
     String next = null;
-    for (Reaction reaction : found.getFirst().revision().reactions()) {
+    for (Reaction reaction : message.revision().reactions()) {
       if (filter == null || filter.equals(reaction.reaction())) {
         Slice<UserId> users = store.listReactors(room, seq, reaction.reaction(), cursor, limit);
         reactions.add(new ReactionView(reaction.reaction(), reaction.count(), users.items()));

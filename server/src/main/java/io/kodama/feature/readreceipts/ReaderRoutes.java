@@ -37,12 +37,9 @@ record ReaderRoutes(
     long seq = request.seqInPath();
     access.requireMember(room, request.userId());
     ReaderStore.State state = parseState(request.queryText("state"));
-    List<Message> found = seq == 0 ? List.of() : messages.readRange(room, seq, seq, 1);
-    if (found.isEmpty()) {
-      throw ApiException.notFound("message");
-    }
+    Message message = messages.find(room, seq).orElseThrow(() -> ApiException.notFound("message"));
     ReaderStore.Readers readers =
-        store.list(found.getFirst(), state, request.queryText("cursor"), request.limit(200, 50));
+        store.list(message, state, request.queryText("cursor"), request.limit(200, 50));
     List<UserView> users =
         profiles.findUserProfiles(readers.page().items()).stream()
             .map(UserView::of)

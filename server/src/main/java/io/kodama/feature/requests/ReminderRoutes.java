@@ -71,16 +71,16 @@ record ReminderRoutes(
   }
 
   private Message requestInPath(ApiRequest request) {
-    long seq = request.seqInPath();
-    List<Message> found =
-        seq == 0 ? List.of() : stores.messages().readRange(request.roomInPath(), seq, seq, 1);
-    if (found.isEmpty() || !request.expects(found.getFirst())) {
-      throw ApiException.notFound("message");
-    }
-    if (RequestEntry.of(found.getFirst()).isEmpty()) {
+    Message message =
+        stores
+            .messages()
+            .find(request.roomInPath(), request.seqInPath())
+            .filter(request::expects)
+            .orElseThrow(() -> ApiException.notFound("message"));
+    if (RequestEntry.of(message).isEmpty()) {
       throw ApiException.invalid(
           "The message is not a task, an approval or a confirmation request.");
     }
-    return found.getFirst();
+    return message;
   }
 }

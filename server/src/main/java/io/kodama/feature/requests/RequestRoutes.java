@@ -72,7 +72,7 @@ record RequestRoutes(CoreStores stores, MessageChangeService changes, RoomAccess
       return;
     }
     List<UserId> responded =
-        stores.messages().readRange(room, seq, seq, 1).stream()
+        stores.messages().find(room, seq).stream()
             .flatMap(message -> Stream.ofNullable(message.extras().request()))
             .flatMap(current -> current.assignees().stream())
             .filter(assignee -> assignee.status().isResponse())
