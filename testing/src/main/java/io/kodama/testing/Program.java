@@ -10,6 +10,8 @@ public enum Program {
   COTURN,
   /** Python with the packages dateutil and holidays. */
   DATEUTIL,
+  /** The library libfaketime, which changes the clock of a process. */
+  FAKETIME,
   HAPROXY,
   VALGRIND,
   SQUID,
