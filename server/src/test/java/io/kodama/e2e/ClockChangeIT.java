@@ -52,6 +52,7 @@ class ClockChangeIT {
   private Process server;
   private String user;
   private String room;
+  private int jumps;
 
   @Test
   void shouldSendEachOccurrenceOnce() throws Exception {
@@ -100,9 +101,10 @@ class ClockChangeIT {
     setClock(day(day).minus(Duration.ofHours(1)));
   }
 
-  /** Jumps to a minute after a day's occurrence. A marker proves that the sender has run since. */
+  /** Jumps to shortly after a day's occurrence. A marker proves that the sender has run since. */
   private void pass(int day, List<Integer> expectedDays) throws Exception {
-    Instant time = day(day).plusSeconds(60);
+    // No time repeats, because a restarted server could then generate an ID for a second time.
+    Instant time = day(day).plus(Duration.ofMinutes(10L * ++jumps));
     schedule("marker", "send_at", time.toString());
     setClock(time);
     // A write wakes the idle sender, which would otherwise notice the jump at its next poll.
