@@ -12,6 +12,7 @@ import type {
 } from "@kodama/client";
 import { createStore } from "zustand/vanilla";
 import type { MemberList } from "./members";
+import { type Models, NO_MODELS } from "./models";
 import type { Rooms } from "./rooms";
 
 /** A toast message. A new `key` shows it again even if the text is the same. */
@@ -84,6 +85,10 @@ export interface ChatState {
   readonly typing: ReadonlyMap<string, readonly string[]>;
   /** The calls in progress, by room. Empty while disconnected. */
   readonly calls: ReadonlyMap<string, RoomCall>;
+  /** The connected models that the user may use. */
+  readonly model: Models;
+  /** Whether a room allows models. It has only the rooms that were requested. */
+  readonly modelRooms: ReadonlyMap<string, boolean>;
   readonly toast: Toast | null;
 }
 
@@ -116,6 +121,8 @@ export function createChatStore(self: Self) {
     presence: new Map(),
     typing: new Map(),
     calls: new Map(),
+    model: NO_MODELS,
+    modelRooms: new Map(),
     toast: null,
   }));
 }

@@ -1,0 +1,3 @@
+export { ModelLabel } from "./ModelLabel";
+export { modelErrorText } from "./modelErrorText";
+export { useModel, useRoomModel } from "./useModel";
