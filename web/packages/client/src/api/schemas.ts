@@ -3255,6 +3255,94 @@ export interface ThreadPage {
   readonly nextCursor?: string;
 }
 
+/** A model's translation of one message. Show the original of each text that is absent. */
+export interface Translation {
+  readonly seq: number;
+  /** The `rev` of the message that was translated. Absent if it has never changed. */
+  readonly rev?: number;
+  /**
+   * `same_language`: the message is in the reader's language, or has no words to translate.
+   * `unfaithful`: the model changed, dropped or added code, a link, a mention, an emoji or a
+   * number, so the server discarded its answer. `pending`: repeat the request. `failed`: see
+   * `error`.
+   */
+  readonly status: "translated" | "same_language" | "unfaithful" | "pending" | "failed";
+  /** The language of the original as a BCP 47 tag, according to the model. */
+  readonly sourceLanguage?: string;
+  /** The translation of the message's own text, in Markdown. */
+  readonly content?: string;
+  /** The message's `mentions`, with their ranges in the translated `content`. */
+  readonly mentions?: readonly {
+    /** The offset of the `@`, in Unicode code points. */
+    readonly from: number;
+    /** The offset just past the end of the name, in Unicode code points. */
+    readonly to: number;
+    /** The mentioned user. Absent for `@all`. */
+    readonly userId?: string;
+  }[];
+  /**
+   * The `@handle` and `@here` mentions in the text. `@handle` mentions the user group's members
+   * in the room, and `@here` the online members, both as of sending and under the size limit of
+   * `@all`. A member named `here` takes precedence. A guest's `@handle` is plain text.
+   */
+  readonly groupMentions?: readonly GroupMention[];
+  /** The translation of `forwarded.content`, in Markdown. */
+  readonly forwardedContent?: string;
+  /** The texts of all poll options, in their order. */
+  readonly pollOptions?: readonly string[];
+  readonly error?: TranslationError;
+}
+
+/** The reason why a message could not be translated. */
+export interface TranslationError {
+  /** A human-readable explanation. */
+  readonly error: string;
+  /**
+   * Distinguishes errors that share a `code`. Later releases may add values. If it is absent or
+   * unknown, use the `code`.
+   *
+   * | Value | Meaning |
+   * |---|---|
+   * | `archived` | The room is archived. |
+   * | `announcement` | Only room admins can post in the room. |
+   * | `direct_room` | Direct rooms cannot be changed. |
+   * | `managed` | Only the application's backend can change this room or account, or write this
+   * type of message. |
+   * | `check_rejected` | The application's backend rejected the message. The error text is its
+   * reason. |
+   * | `check_unavailable` | The application's backend could not check the message. Retry. |
+   * | `blocked` | One user has blocked the other. |
+   * | `blocked_word` | The text contains a blocked word. |
+   * | `mention_limit` | The message mentions too many users. |
+   * | `upgrading` | The feature is unavailable until all servers are upgraded. |
+   * | `disk_full` | The server's disk is full. |
+   * | `network_refused` | The client is outside the allowed networks. |
+   * | `accountExists` | An account already has the verified or invited email address. |
+   * | `setupCode` | Creating the first administrator requires a valid setup code. |
+   * | `encoding` | A user list is not valid text in its character encoding. Set `encoding`. |
+   * | `invalid_url` | The URL of a webhook or bot is not an HTTP or HTTPS URL with a host, or it
+   * contains a username or password. |
+   * | `bot_error` | The bot responded, but with an error status or an invalid body. |
+   * | `file_type` | The file type is not allowed. |
+   * | `malware` | The virus scanner found malware. |
+   * | `encrypted_file` | The virus scanner cannot check the file, because it is encrypted. |
+   * | `scan_limit` | The file exceeds the limits of the virus scanner. |
+   * | `scanner_unavailable` | The virus scanner is unavailable. |
+   */
+  readonly reason?: string;
+}
+
+export interface TranslationList {
+  readonly translations: readonly Translation[];
+}
+
+export interface TranslationRequest {
+  /** The reader's language as a BCP 47 tag, such as `en`, `ja` or `zh-Hant`. */
+  readonly language: string;
+  /** The sequence numbers of the messages. */
+  readonly seqs: readonly number[];
+}
+
 /** The data for setting up an authenticator app. */
 export interface TwoFactorSetup {
   /** The TOTP secret in Base32. */
