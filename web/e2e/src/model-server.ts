@@ -51,8 +51,7 @@ export class ModelServer {
     await admin.admin.config.update({
       "model.url": this.url,
       "model.name": "stub",
-      "model.speech.url": this.url,
-      "model.speech.name": "stub",
+      "model.speech-name": "stub",
     });
   }
 
