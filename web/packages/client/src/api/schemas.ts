@@ -3250,6 +3250,42 @@ export interface StreamState {
   readonly streaming: boolean;
 }
 
+export interface Summary {
+  readonly status: "done" | "pending";
+  /** The end of the range, inclusive. */
+  readonly upToSeq: number;
+  /** The number of messages that the summary covers. */
+  readonly messageCount: number;
+  /** Whether the range exceeds a limit, so that its oldest messages are omitted. */
+  readonly truncated: boolean;
+  /** The estimated progress. Only while pending. */
+  readonly percent?: number;
+  /** Only when done. Empty if the range has no messages with text. */
+  readonly points?: readonly SummaryPoint[];
+}
+
+export interface SummaryPoint {
+  readonly kind: "point" | "decision" | "action";
+  /**
+   * One line of plain text. Do not render it as Markdown or HTML, and do not link addresses in
+   * it. A URL, host name or email address that the messages do not contain is replaced with `…`.
+   */
+  readonly text: string;
+  /** The messages that the point is based on, ascending. Each is one of the summarized messages. */
+  readonly seqs: readonly number[];
+}
+
+export interface SummaryRequest {
+  /** The language of the summary, as a BCP 47 tag. */
+  readonly language: string;
+  /** The first message of the thread to summarize. */
+  readonly threadSeq?: number | undefined;
+  /** Summarizes the room's messages after this one, such as the read position. */
+  readonly afterSeq?: number | undefined;
+  /** The end of the range, inclusive. The default is the room's newest message. */
+  readonly upToSeq?: number | undefined;
+}
+
 export interface ThreadPage {
   readonly threads: readonly FollowedThread[];
   readonly nextCursor?: string;
