@@ -71,9 +71,7 @@ public record MessageSummary(
     }
     String text =
         MessageText.isText(message.messageType())
-            ? TextDirection.mark(
-                PlainText.of(message.ownText(), message.mentions(), displayNames),
-                message.ownText())
+            ? TextDirection.mark(plainOwnText(message), message.ownText())
             : "";
     String options = pollOptions(message).map(this::plain).collect(joining(" / "));
     String voiceMessages =
@@ -94,6 +92,12 @@ public record MessageSummary(
             language,
             files.size() == 1 ? TextKey.SUMMARY_FILE : TextKey.SUMMARY_FILES,
             String.join(", ", files)));
+  }
+
+  private String plainOwnText(Message message) {
+    return message.extras().note() == null
+        ? PlainText.of(message.ownText(), message.mentions(), displayNames)
+        : PlainText.ofNote(message.ownText(), message.mentions(), displayNames);
   }
 
   private String plain(String markdown) {

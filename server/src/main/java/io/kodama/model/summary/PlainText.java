@@ -37,7 +37,16 @@ public final class PlainText {
 
   /** Returns the text on one line. A mention of a user without a display name stays as typed. */
   static String of(String source, List<Mention> mentions, Map<UserId, String> displayNames) {
-    SyntaxScanner syntax = SyntaxScanner.of(source);
+    return of(source, SyntaxScanner.of(source), mentions, displayNames);
+  }
+
+  /** Like {@link #of}, but also removes the markers of headings. */
+  static String ofNote(String source, List<Mention> mentions, Map<UserId, String> displayNames) {
+    return of(source, SyntaxScanner.of(source).hideHeadingMarkers(), mentions, displayNames);
+  }
+
+  private static String of(
+      String source, SyntaxScanner syntax, List<Mention> mentions, Map<UserId, String> displayNames) {
     Map<Integer, Mention> named = new HashMap<>();
     for (Mention mention : mentions) {
       if (mention.userId() != null && displayNames.containsKey(mention.userId())) {

@@ -13,6 +13,8 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -38,6 +40,8 @@ public final class SyntaxScanner {
   /** Matches the marker as group 1, and the state of a checkbox as group 2. */
   private static final Pattern LIST_ITEM =
       Pattern.compile("[ \t]*+([-*]|\\d{1,9}[.)])[ \t]++(?:\\[([ xX])](?=[ \t]++\\S)|(?=\\S))");
+
+  private static final Pattern HEADING = Pattern.compile("(#{1,3})[ \t]++(?=\\S)");
 
   private final String source;
   private final char[] shown;
@@ -100,6 +104,21 @@ public final class SyntaxScanner {
    */
   public boolean isEscape(int at) {
     return escapes.get(at) && !code.get(at);
+  }
+
+  /** Returns the marker of a line that is a heading in a note. Group 1 has its number signs. */
+  public Optional<MatchResult> findHeadingMarker(BlockLine line) {
+    Matcher marker = HEADING.matcher(source).region(line.start(), line.to());
+    return line.kind() == BlockLine.Kind.TEXT && line.depth() == 0 && marker.lookingAt()
+        ? Optional.of(marker)
+        : Optional.empty();
+  }
+
+  /** Treats the text as a note. */
+  SyntaxScanner hideHeadingMarkers() {
+    blockLines.forEach(
+        line -> findHeadingMarker(line).ifPresent(marker -> hide(marker.start(), marker.end())));
+    return this;
   }
 
   public boolean isCellSeparator(int at) {

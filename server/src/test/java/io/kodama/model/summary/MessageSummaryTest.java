@@ -66,13 +66,14 @@ class MessageSummaryTest {
           "poll",
           "forwarded",
           "call",
+          "note",
           "stream");
   private static final Map<String, List<String>> OMITTED =
       Map.of(
           "identifies or places the message",
               List.of("roomId", "seq", "messageId", "userId", "clientId", "timestamp", "placement"),
           "is a response or a control for one",
-              List.of("revision", "buttons", "confirmations", "request", "note"),
+              List.of("revision", "buttons", "confirmations", "request"),
           "is already in the content",
               List.of("groupMentions", "links", "linksRemoved", "source", "blocks", "data"));
 
@@ -182,6 +183,7 @@ class MessageSummaryTest {
                 json.has("call")
                     ? new MessageExtras.Call(0, List.of(), json.at("/call/missed").asBoolean())
                     : null)
+            .withNote(json.has("note") ? MessageExtras.Note.NEW : null)
             .withStream(json.has("streaming") ? new MessageExtras.StreamState.Open() : null)
             .withForwarded(
                 source.isObject()

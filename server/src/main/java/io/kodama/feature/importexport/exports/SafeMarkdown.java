@@ -7,8 +7,7 @@ import io.kodama.model.summary.SyntaxScanner;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.regex.MatchResult;
 import java.util.stream.Stream;
 
 /**
@@ -28,8 +27,6 @@ final class SafeMarkdown {
       .text :is(ul, ol) { margin: .2rem 0; padding-inline-start: 1.2rem; list-style: none } .text ul { list-style: "- " }
       table { border-collapse: collapse } th, td { padding: .1rem .6rem; border: 1px solid #8886 }
       """;
-
-  private static final Pattern HEADING = Pattern.compile("(#{1,3})[ \t]++(?=\\S)");
 
   private record OpenList(int indent, String tag) {}
 
@@ -98,8 +95,8 @@ final class SafeMarkdown {
   }
 
   private void writeText(BlockLine line) {
-    Matcher heading = HEADING.matcher(source).region(line.start(), line.to());
-    if (hasHeadings && line.depth() == 0 && heading.lookingAt()) {
+    MatchResult heading = hasHeadings ? syntax.findHeadingMarker(line).orElse(null) : null;
+    if (heading != null) {
       // The page and the message have the first two levels.
       enter(List.of());
       enter(List.of("h" + (2 + heading.end(1) - heading.start(1))));
