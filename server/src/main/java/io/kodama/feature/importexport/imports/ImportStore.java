@@ -3,6 +3,7 @@ package io.kodama.feature.importexport.imports;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.room.DefaultChannels;
 import io.kodama.core.room.MembershipChange;
+import io.kodama.core.rules.RoomPolicy;
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.RoomStore.NewRoom;
@@ -244,7 +245,9 @@ public record ImportStore(ChatDatabase database) {
   }
 
   void letMembersManage(RoomId room) {
-    database.write(LET_MEMBERS_MANAGE).set("room_id", room).update();
+    if (database.versions().allows(RoomPolicy.MEMBERS_MANAGE)) {
+      database.write(LET_MEMBERS_MANAGE).set("room_id", room).update();
+    }
   }
 
   void setSendingRules(RoomId room, int slowModeSeconds, PostsFrom postsFrom) {
