@@ -12,6 +12,7 @@ import io.kodama.feature.notifications.store.DirectPushStore.IncomingCall;
 import io.kodama.feature.notifications.store.RequestNotice;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
+import io.kodama.model.i18n.TextKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -111,7 +112,7 @@ record DirectPushRenderer(MessageStore messages, UserStore users, PushConfig con
         0,
         1,
         texts.reminderTitle(),
-        texts.language().text(RequestNotice.SERIES_PAUSED_TITLE),
+        texts.language().text(TextKey.SERIES_PAUSED),
         true,
         lifetime,
         null,

@@ -51,6 +51,7 @@ public enum TextKey {
   REQUEST_RETURNED("request.returned"),
   REQUEST_TASK("request.task"),
   REQUEST_TASK_DUE("request.taskDue"),
+  SERIES_PAUSED("series.paused"),
   PUSH_TEST_TITLE("push.test.title"),
   PUSH_TEST_BODY("push.test.body"),
   CALL_INCOMING("call.incoming"),

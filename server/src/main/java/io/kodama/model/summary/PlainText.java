@@ -46,7 +46,10 @@ public final class PlainText {
   }
 
   private static String of(
-      String source, SyntaxScanner syntax, List<Mention> mentions, Map<UserId, String> displayNames) {
+      String source,
+      SyntaxScanner syntax,
+      List<Mention> mentions,
+      Map<UserId, String> displayNames) {
     Map<Integer, Mention> named = new HashMap<>();
     for (Mention mention : mentions) {
       if (mention.userId() != null && displayNames.containsKey(mention.userId())) {

@@ -12,6 +12,7 @@ import io.kodama.model.MessageRequest.Assignee;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
+import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.i18n.Languages;
 import java.time.Duration;
@@ -40,9 +41,7 @@ class RequestPushIT {
           .singleElement()
           .returns(users.getFirst(), PushNotification::userId)
           .returns(room, PushNotification::roomId)
-          .returns(
-              Languages.match("en").text(RequestNotice.SERIES_PAUSED_TITLE),
-              PushNotification::body);
+          .returns(Languages.match("en").text(TextKey.SERIES_PAUSED), PushNotification::body);
     }
   }
 

@@ -8,7 +8,6 @@ import io.kodama.feature.notifications.email.MissedMessageQueue.Entry;
 import io.kodama.feature.notifications.email.MissedMessageQueue.MissedMessage;
 import io.kodama.feature.notifications.email.MissedMessageQueue.RecipientLease;
 import io.kodama.feature.notifications.push.MessageSummaries;
-import io.kodama.feature.notifications.store.RequestNotice;
 import io.kodama.model.CodePoints;
 import io.kodama.model.Message;
 import io.kodama.model.i18n.TextKey;
@@ -54,7 +53,7 @@ public record MissedMessageComposer(
         MessageSummaries.load(
             listed.stream().map(MissedMessage::message).toList(), List.of(recipient.user()), users);
     List<String> paragraphs = new ArrayList<>();
-    String pausedTitle = texts.text(RequestNotice.SERIES_PAUSED_TITLE);
+    String pausedTitle = texts.text(TextKey.SERIES_PAUSED);
     paused.forEach(entry -> paragraphs.add(paragraph(entry, pausedTitle)));
     for (MissedMessage next : listed) {
       Message message = next.message();

@@ -20,8 +20,6 @@ public enum RequestNotice {
   /** A repeating message was paused and passed to the user. It refers to a room, not a message. */
   SERIES_PAUSED;
 
-  public static final TextKey SERIES_PAUSED_TITLE = TextKey.REQUEST_RETURNED;
-
   /**
    * Returns the title for the message's current state, or empty if the notification is obsolete,
    * for example because the user has responded.

@@ -209,7 +209,7 @@ class MissedMessageEmailIT {
 
     MimeMessage email = onlyEmail();
 
-    String title = Languages.match("en").text(RequestNotice.SERIES_PAUSED_TITLE);
+    String title = Languages.match("en").text(TextKey.SERIES_PAUSED);
     assertThat(email.getSubject()).isEqualTo("[Hanami] " + title);
     assertThat(email.getContent().toString()).startsWith(title).containsOnlyOnce("/r/" + room);
 
