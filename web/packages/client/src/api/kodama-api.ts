@@ -29,6 +29,7 @@ import type { Stats } from "./schemas.js";
 import { SearchMethods } from "./search/methods.js";
 import { AccessApi } from "./signin/access-api.js";
 import { SignInMethods } from "./signin/methods.js";
+import { SummaryMethods } from "./summaries/methods.js";
 import { UserMethods } from "./users/methods.js";
 import { ViewsApi } from "./views/views-api.js";
 
@@ -59,6 +60,7 @@ export interface KodamaApi
     NoteMethods,
     SearchMethods,
     SavedMessageMethods,
+    SummaryMethods,
     NotificationMethods,
     ComplianceMethods,
     McpMethods,
@@ -151,6 +153,7 @@ applyMixins(KodamaApi, [
   NoteMethods,
   SearchMethods,
   SavedMessageMethods,
+  SummaryMethods,
   NotificationMethods,
   ComplianceMethods,
   McpMethods,
