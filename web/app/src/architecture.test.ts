@@ -66,6 +66,7 @@ const FEATURES: Dependencies = {
   mcp: ["integrations", "signin"],
 
   messages: ["drafts", "emoji", "input", "integrations", "moderation", "tasks", "users"],
+  model: [],
   moderation: ["users"],
   notes: ["attachments", "composer", "drafts", "input", "messages"],
   notifications: ["users"],
