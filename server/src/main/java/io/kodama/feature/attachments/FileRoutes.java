@@ -25,6 +25,7 @@ import io.kodama.core.uploads.FileRejectedException;
 import io.kodama.feature.attachments.FileReceiver.IncomingFile;
 import io.kodama.feature.attachments.FileReceiver.Outcome;
 import io.kodama.feature.attachments.FileStore.DeleteResult;
+import io.kodama.feature.attachments.FileStore.ReadableFile;
 import io.kodama.feature.attachments.FileStore.RoomFile;
 import io.kodama.feature.attachments.StorageUsageStore.ReservationResult;
 import io.kodama.model.Attachment;
@@ -37,12 +38,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -195,12 +193,12 @@ public record FileRoutes(
     };
   }
 
-  static FileId fileInPath(ApiRequest request) {
+  public static FileId fileInPath(ApiRequest request) {
     return FileId.parse(request.path().getOrDefault("file_id", ""))
         .orElseThrow(() -> ApiException.malformedId("file_id"));
   }
 
-  static ApiException notFound() {
+  public static ApiException notFound() {
     return ApiException.notFound("file");
   }
 
@@ -213,7 +211,8 @@ public record FileRoutes(
       FileId fileId,
       String url,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String previewUrl,
-      Instant expiresAt) {}
+      Instant expiresAt,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hasTranscript) {}
 
   private ApiResponse link(ApiRequest request) {
     CreateLinksRequest body = request.body(CreateLinksRequest.class);
@@ -224,22 +223,16 @@ public record FileRoutes(
     }
     Instant expiresAt = files.links().expiry();
     Credential credential = request.caller().credential();
-    List<FileLinkView> links = new ArrayList<>();
-    Set<FileId> missing = new HashSet<>(requested);
-    for (Attachment file : files.store().findVisible(requested, request.userId())) {
-      links.add(link(file, credential, expiresAt, ""));
-      missing.remove(file.fileId());
-    }
-    if (Boolean.TRUE.equals(body.preview()) && !missing.isEmpty()) {
-      for (var found : files.store().findInOpenChannels(missing, request.userId())) {
-        links.add(link(found.file(), credential, expiresAt, "&unjoined=true"));
-      }
-    }
-    return ApiResponse.ok(new CreateLinksResponse(links));
+    boolean preview = Boolean.TRUE.equals(body.preview());
+    return ApiResponse.ok(
+        new CreateLinksResponse(
+            files.store().findReadable(requested, request.userId(), preview).stream()
+                .map(found -> link(found, credential, expiresAt))
+                .toList()));
   }
 
-  private FileLinkView link(
-      Attachment file, Credential credential, Instant expiresAt, String parameters) {
+  private FileLinkView link(ReadableFile found, Credential credential, Instant expiresAt) {
+    Attachment file = found.file();
     // Tells clients that the scanner may block the download, and bypasses unscanned cached copies.
     boolean isScanning =
         files.storage().filter(storage -> storage.scanner().policy().isScanning()).isPresent();
@@ -249,13 +242,14 @@ public record FileRoutes(
             + file.fileId()
             + "?key="
             + files.links().sign(file.fileId(), credential)
-            + parameters
+            + (found.isMember() ? "" : "&unjoined=true")
             + (isScanning ? "&scan=true" : "");
     return new FileLinkView(
         file.fileId(),
         url,
         file.previews().isEmpty() ? null : url + "&preview=" + file.previews().getFirst(),
-        expiresAt);
+        expiresAt,
+        found.hasTranscript());
   }
 
   static ApiException overQuota(ReservationResult.QuotaExceeded full) {

@@ -38,6 +38,7 @@ public record FileStore(ChatDatabase database) {
   private static final Sql FIND_SHARED_BLOB = Sql.of("find_shared_blob");
   private static final Sql FIND_IN_OPEN_CHANNELS = Sql.of("find_in_open_channels");
   private static final Sql FIND_VISIBLE_FILES = Sql.of("find_visible_files");
+  private static final Sql FIND_READABLE_FILES = Sql.of("find_readable_files");
   private static final Sql DELETE_FILE = Sql.of("delete_file");
   private static final Sql LIST_ROOM_FILES = Sql.of("list_room_files");
   private static final Sql LIST_ALL_FILES = Sql.of("list_all_files");
@@ -142,6 +143,28 @@ public record FileStore(ChatDatabase database) {
         .setLongs("file_ids", files, FileId::value)
         .set("user_id", reader)
         .all(AttachmentColumns::read);
+  }
+
+  /**
+   * Returns the given files that the reader may download.
+   *
+   * @param preview whether to include files of public channels that the reader has not joined
+   */
+  public List<ReadableFile> findReadable(Collection<FileId> files, UserId reader, boolean preview) {
+    return database
+        .query(FIND_READABLE_FILES)
+        .setLongs("file_ids", files, FileId::value)
+        .set("user_id", reader)
+        .set("preview", preview)
+        .all(
+            row ->
+                new ReadableFile(
+                    AttachmentColumns.read(row),
+                    new RoomId(row.getLong("room_id")),
+                    row.getBoolean("is_sent"),
+                    row.getBoolean("is_clean"),
+                    row.getBoolean("is_member"),
+                    row.getBoolean("has_transcript")));
   }
 
   /** Deletes a file that is not attached to a message. */
@@ -273,6 +296,20 @@ public record FileStore(ChatDatabase database) {
 
   /** The metadata that a download needs. */
   public record DownloadableFile(Attachment file, ByteBuffer sha256, boolean isClean) {}
+
+  /**
+   * A file that a user may download.
+   *
+   * @param isSent whether a message has the file
+   * @param isMember false if the user only previews the room
+   */
+  public record ReadableFile(
+      Attachment file,
+      RoomId room,
+      boolean isSent,
+      boolean isClean,
+      boolean isMember,
+      boolean hasTranscript) {}
 
   /** The verdict of the last virus scan. An unscanned file is neither clean nor infected. */
   record ScanState(RoomId room, boolean isClean, boolean isInfected) {}

@@ -28,6 +28,15 @@ JOIN room_members p ON p.room_id = f.room_id AND p.user_id = :user_id AND p.left
 JOIN rooms r ON r.room_id = f.room_id
 WHERE f.file_id = ANY (:file_ids) AND (f.seq IS NOT NULL OR f.user_id = :user_id)
 
+-- name: find_readable_files
+-- The files of find_visible_files, and with :preview those of find_in_open_channels.
+SELECT {file}, f.room_id, f.seq IS NOT NULL AS is_sent, f.is_clean, p.user_id IS NOT NULL AS is_member,
+  f.content_type LIKE 'audio/%' AND EXISTS (SELECT FROM file_texts t WHERE t.file_id = f.file_id AND t.transcribed_by IS NOT NULL OFFSET 0) AS has_transcript
+FROM files f JOIN rooms r ON r.room_id = f.room_id
+LEFT JOIN room_members p ON p.room_id = f.room_id AND p.user_id = :user_id AND p.left_at IS NULL
+WHERE f.file_id = ANY (:file_ids)
+  AND CASE WHEN p.user_id IS NOT NULL THEN f.seq IS NOT NULL OR f.user_id = :user_id ELSE :preview AND f.seq IS NOT NULL AND {may_preview} END
+
 -- name: delete_file
 -- Deletes the file if it is unattached. Returns its uploader and whether it is attached.
 WITH found AS (

@@ -24,6 +24,7 @@ record FileTextStore(Database database) {
   private static final Sql MEASURE_OWN = Sql.of("measure_own_text");
   private static final Sql LOCK_NUMBERS = Sql.of("lock_text_numbers");
   private static final Sql SAVE = Sql.of("save_text");
+  private static final Sql SAVE_TRANSCRIPT = Sql.of("save_transcript");
 
   private static final long NOT_SHARED = 0;
 
@@ -87,6 +88,18 @@ record FileTextStore(Database database) {
     if (!text.isEmpty() && replacesOwnText(connection, file, chars(text), false)) {
       save(connection, file, NOT_SHARED, text);
     }
+  }
+
+  /** Stores a transcript for this file only, unless it has one. */
+  static void saveTranscript(Connection connection, FileId file, Transcript transcript)
+      throws SQLException {
+    LOCK_NUMBERS.on(connection).run();
+    SAVE_TRANSCRIPT
+        .on(connection)
+        .set("file_id", file)
+        .setTexts("passages", transcript.passages(), passage -> passage)
+        .set("host", transcript.host())
+        .update();
   }
 
   /** An extraction that failed or found nothing must not make a file harder to find. */

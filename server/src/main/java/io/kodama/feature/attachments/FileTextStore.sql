@@ -34,3 +34,10 @@ ON CONFLICT (file_id) DO UPDATE SET text_id = excluded.text_id, passages = exclu
   number = CASE WHEN EXISTS (SELECT FROM document_texts d WHERE d.text_id = excluded.text_id AND d.passages = file_texts.passages)
     THEN file_texts.number ELSE excluded.number END
 WHERE file_texts.text_id IS NULL
+
+-- name: save_transcript
+-- Numbers the text like save_text. No text is extracted from audio, so an existing row is a transcript.
+INSERT INTO file_texts (file_id, number, passages, pages, transcribed_by)
+SELECT :file_id, greatest(max(number) + 1, (extract(epoch FROM clock_timestamp()) * 1000000)::bigint), :passages::text[], '{}', :host
+FROM file_texts
+ON CONFLICT (file_id) DO NOTHING

@@ -21,7 +21,7 @@ public record StoredFileScanner(UploadPolicy policy, FileStore store) {
    *
    * @throws FileRejectedException unless the file is clean or scanning is off
    */
-  void scan(FileId file, Blob content, Actor reader) throws IOException {
+  public void scan(FileId file, Blob content, Actor reader) throws IOException {
     ScanResult result = policy.scan(content).orElse(null);
     if (result == null) {
       return;

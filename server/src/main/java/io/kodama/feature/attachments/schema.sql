@@ -59,7 +59,7 @@ CREATE TABLE file_moves (
 );
 -- Trigger log_storage_usage: feature.attachments
 
--- The attached files whose text has been extracted, for search.
+-- The extracted texts of attached files, and the transcripts of voice messages.
 CREATE TABLE file_texts (
   file_id bigint NOT NULL,
   -- Increases in commit order, also across a restore. Search indexers follow it.
@@ -67,8 +67,10 @@ CREATE TABLE file_texts (
   passages text[] NOT NULL,
   -- The page number of each passage. Empty for a format without pages.
   pages integer[] NOT NULL,
-  -- Null if the file has its own passages: those of an earlier release, or of an attempt that crashed.
+  -- Null if the file has its own passages: those of a transcript, of an earlier release, or of an attempt that crashed.
   text_id bigint,
+  -- The host of the speech model, if the concatenated passages are a transcript. Silence has no passages.
+  transcribed_by text,
   CONSTRAINT file_texts_pkey PRIMARY KEY (file_id),
   CONSTRAINT file_texts_number_key UNIQUE (number),
   CONSTRAINT file_texts_file_id_fkey FOREIGN KEY (file_id) REFERENCES files(file_id) ON DELETE CASCADE,
@@ -122,6 +124,7 @@ CREATE INDEX files_with_outdated_text ON files (created_at) WHERE text_version <
 -- Trigger files_removed: feature.attachments
 -- Trigger log_files_awaiting_text: feature.attachments
 -- Trigger log_text_retries: feature.attachments
+-- Trigger transcript_held: feature.compliance
 
 -- Blobs to delete.
 CREATE TABLE removed_files (

@@ -12,10 +12,10 @@ files:
 file_texts:
   erasure: optional
   retention: deleted
-  hold: omitted internal
-  archive: omitted internal
-  export: internal
-  expiry: grows. One per attached document, until the file is deleted.
+  hold: preserved. Transcripts, in `held_files`. The text of a document is derived from its file.
+  archive: included. In `transcripts.json`. Only transcripts.
+  export: exported. Transcripts. The text of a document is extracted again.
+  expiry: grows. One per attached document or transcribed voice message, until the file is deleted.
 
 document_texts:
   erasure: optional

@@ -12,6 +12,7 @@ import io.kodama.core.user.ApplicationUserStore;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.feature.attachments.AttachmentServices;
+import io.kodama.feature.attachments.TranscriptStore;
 import io.kodama.feature.compliance.DataExportStore.MembershipPeriod;
 import io.kodama.feature.users.OwnUserView;
 import io.kodama.model.Message;
@@ -184,7 +185,7 @@ final class AccountArchive {
       FeatureData data = new FeatureData();
       features.forEach(feature -> feature.exportUserData(user, data));
       data.writeTo(file);
-      file.finish(files);
+      file.finish(files, new TranscriptStore(store.database()));
     }
   }
 

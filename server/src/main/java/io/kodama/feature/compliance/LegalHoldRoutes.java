@@ -13,6 +13,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.feature.attachments.AttachmentServices;
+import io.kodama.feature.attachments.TranscriptStore;
 import io.kodama.feature.compliance.LegalHoldStore.LegalHold;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -134,7 +135,7 @@ public final class LegalHoldRoutes implements Routes {
     try (ZipArchiveWriter zip = new ZipArchiveWriter(out)) {
       zip.add("hold.json", HoldView.of(hold));
       new LegalHoldArchive(stores, hold, zip).write();
-      zip.finish(files);
+      zip.finish(files, new TranscriptStore(stores.database()));
     }
   }
 }

@@ -1,8 +1,11 @@
 package io.kodama.feature.compliance;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kodama.core.rest.ApiJson;
 import io.kodama.core.store.Chunk;
 import io.kodama.feature.attachments.AttachmentServices;
+import io.kodama.feature.attachments.Transcript;
+import io.kodama.feature.attachments.TranscriptStore;
 import io.kodama.model.Attachment;
 import io.kodama.model.FileId;
 import io.kodama.model.Message;
@@ -113,10 +116,14 @@ final class ZipArchiveWriter implements AutoCloseable {
   }
 
   /**
-   * Adds the recorded attachments, each named after its id and file name, and completes the
-   * archive.
+   * Adds the recorded attachments, each named after its id and file name, and their transcripts.
+   * Completes the archive.
    */
-  void finish(Optional<AttachmentServices.Storage> storage) throws IOException {
+  void finish(Optional<AttachmentServices.Storage> storage, TranscriptStore transcripts)
+      throws IOException {
+    if (files.values().stream().anyMatch(Attachment::isVoiceMessage)) {
+      addList("transcripts.json", () -> writeTranscripts(transcripts));
+    }
     if (storage.isPresent()) {
       addFiles(storage.get());
     }
@@ -124,6 +131,17 @@ final class ZipArchiveWriter implements AutoCloseable {
       add("blocked-files.json", blocked);
     }
     zip.close();
+  }
+
+  record FileTranscript(FileId fileId, @JsonUnwrapped Transcript transcript) {}
+
+  private void writeTranscripts(TranscriptStore transcripts) throws IOException {
+    for (Attachment file : files.values()) {
+      Optional<Transcript> transcript = transcripts.find(file);
+      if (transcript.isPresent()) {
+        writeItem(new FileTranscript(file.fileId(), transcript.get()));
+      }
+    }
   }
 
   private void addFiles(AttachmentServices.Storage storage) throws IOException {

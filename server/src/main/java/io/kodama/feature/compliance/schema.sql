@@ -23,6 +23,8 @@ CREATE TABLE held_files (
   height integer,
   duration_ms bigint,
   previews integer[] NOT NULL,
+  transcript text,
+  transcribed_by text,
   CONSTRAINT held_files_pkey PRIMARY KEY (file_id)
 );
 CREATE INDEX held_files_room ON held_files (room_id, file_id);
@@ -457,6 +459,28 @@ CREATE TRIGGER scheduled_deletion_held BEFORE DELETE ON scheduled_messages
 CREATE TRIGGER thread_held BEFORE DELETE OR UPDATE OF title, prompts ON agent_threads
   FOR EACH ROW WHEN (num_nonnulls(old.title, old.prompts) > 0)
   EXECUTE FUNCTION hold_text('threads', 'thread_seq', 'title', 'prompts');
+
+-- Runs before the deletion, because the foreign key removes the transcript before files_removed fires.
+CREATE FUNCTION hold_transcript()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF is_held(OLD.room_id, OLD.user_id) THEN
+    INSERT INTO held_files (file_id, room_id, user_id, name, content_type, size, width, height, duration_ms, previews, transcript, transcribed_by)
+    SELECT OLD.file_id, OLD.room_id, OLD.user_id, OLD.name, OLD.content_type, OLD.size, OLD.width, OLD.height, OLD.duration_ms, OLD.previews,
+      array_to_string(passages, ''), transcribed_by
+    FROM file_texts WHERE file_id = OLD.file_id AND transcribed_by IS NOT NULL
+    ON CONFLICT DO NOTHING;
+  END IF;
+  RETURN OLD;
+END
+$function$;
+
+-- Copies a voice message with its transcript to held_files. Purpose: legal hold.
+CREATE TRIGGER transcript_held BEFORE DELETE ON files
+  FOR EACH ROW WHEN (old.seq IS NOT NULL AND old.content_type ~~ 'audio/%'::text)
+  EXECUTE FUNCTION hold_transcript();
 
 CREATE FUNCTION is_held(room bigint, writer bigint)
  RETURNS boolean
