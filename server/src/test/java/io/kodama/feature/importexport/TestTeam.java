@@ -195,7 +195,11 @@ final class TestTeam implements AutoCloseable {
   }
 
   FileId file(RoomId room, UserId user, String name, String content) {
-    InputStream bytes = new ByteArrayInputStream(content.getBytes(StandardCharsets.UTF_8));
+    return file(room, user, name, content.getBytes(StandardCharsets.UTF_8));
+  }
+
+  FileId file(RoomId room, UserId user, String name, byte[] content) {
+    InputStream bytes = new ByteArrayInputStream(content);
     try {
       FileReceiver.Outcome outcome =
           receiver.receive(

@@ -1,6 +1,8 @@
 package io.kodama.feature.importexport.exports;
 
 import io.kodama.feature.attachments.StoredFileScanner;
+import io.kodama.feature.attachments.Transcript;
+import io.kodama.feature.attachments.TranscriptStore;
 import io.kodama.feature.compliance.AbortableZipStream;
 import io.kodama.feature.emoji.CustomEmojiStore;
 import io.kodama.feature.emoji.CustomEmojiStore.Emoji;
@@ -39,26 +41,22 @@ final class ExportArchive implements AutoCloseable {
   private final @Nullable BlobStore blobStore;
   private final StoredFileScanner scanner;
   private final CustomEmojiStore emoji;
+  private final TranscriptStore transcripts;
   private final String folder;
   private final ExportOmissions omissions;
   private final Map<String, Content> images = new LinkedHashMap<>();
   private final Map<String, Content> attachments = new LinkedHashMap<>();
 
   /**
-   * @param blobStore null if the server stores no files
    * @param folder the directory for attachments and images, ending in a slash
    */
   ExportArchive(
-      OutputStream out,
-      @Nullable BlobStore blobStore,
-      StoredFileScanner scanner,
-      CustomEmojiStore emoji,
-      String folder,
-      ExportOmissions omissions) {
+      OutputStream out, ExportDependencies ports, String folder, ExportOmissions omissions) {
     this.zip = new AbortableZipStream(new BufferedOutputStream(out));
-    this.blobStore = blobStore;
-    this.scanner = scanner;
-    this.emoji = emoji;
+    this.blobStore = ports.blobStore();
+    this.scanner = ports.scanner();
+    this.emoji = ports.emoji();
+    this.transcripts = new TranscriptStore(ports.exports().database());
     this.folder = folder;
     this.omissions = omissions;
   }
@@ -111,6 +109,10 @@ final class ExportArchive implements AutoCloseable {
     }
     attachments.put(folder + name, () -> open(file));
     return Optional.of(folder + name);
+  }
+
+  Optional<Transcript> findTranscript(Attachment file) {
+    return transcripts.find(file);
   }
 
   private Optional<InputStream> open(Attachment file) throws IOException {

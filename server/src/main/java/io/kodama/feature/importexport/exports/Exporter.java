@@ -93,9 +93,7 @@ public final class Exporter {
         outputFormat == OutputFormat.HTML ? "files/" : MattermostExportWriter.DATA_DIRECTORY;
     ExportedUsers exportedUsers = new ExportedUsers(ports, selection.viewer());
     ExportOmissions omissions = new ExportOmissions(OmittedData.describe(outputFormat, scope));
-    try (ExportArchive archive =
-            new ExportArchive(
-                out, ports.blobStore(), ports.scanner(), ports.emoji(), folder, omissions);
+    try (ExportArchive archive = new ExportArchive(out, ports, folder, omissions);
         ExportWriter writer =
             switch (outputFormat) {
               case KODAMA ->

@@ -3,6 +3,7 @@ package io.kodama.feature.importexport.exports;
 import static io.kodama.feature.importexport.exports.InlineHtml.escaped;
 
 import io.kodama.core.store.RoomStore.Member;
+import io.kodama.feature.attachments.Transcript;
 import io.kodama.model.Attachment;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
@@ -184,7 +185,14 @@ final class HtmlExportWriter implements ExportWriter {
             : "";
     return type.startsWith("video/")
         ? "<video controls preload=\"none\" src=\"%s\"></video>\n".formatted(path)
-        : "<p><a href=\"%s\">%s%s</a></p>\n".formatted(path, image, escapedName);
+        : "<p><a href=\"%s\">%s%s</a></p>\n".formatted(path, image, escapedName)
+            + archive.findTranscript(file).map(HtmlExportWriter::transcriptHtml).orElse("");
+  }
+
+  private static String transcriptHtml(Transcript transcript) {
+    String text = transcript.text().isEmpty() ? "No speech was found." : transcript.text();
+    return "<blockquote><p dir=\"auto\">%s</p><small>Transcript made by a model, at %s</small></blockquote>\n"
+        .formatted(escaped(text).replace("\n", "<br>"), escaped(transcript.host()));
   }
 
   private static String relativeUrl(String path) {

@@ -74,7 +74,14 @@ record KodamaExtrasWriter(ExportArchive archive, ExportedUsers users) {
   private List<Map<String, Object>> files(List<Attachment> attachments) throws IOException {
     List<Map<String, Object>> files = new ArrayList<>();
     for (Attachment file : attachments) {
-      files.add(Map.of("name", file.name(), "path", archive.scheduleAttachment(file).orElse("")));
+      String path = archive.scheduleAttachment(file).orElse("");
+      Map<String, Object> fields = new LinkedHashMap<>();
+      fields.put("name", file.name());
+      fields.put("path", path);
+      if (!path.isEmpty()) {
+        archive.findTranscript(file).ifPresent(transcript -> fields.put("transcript", transcript));
+      }
+      files.add(fields);
     }
     return files;
   }

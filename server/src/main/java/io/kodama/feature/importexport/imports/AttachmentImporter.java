@@ -4,10 +4,13 @@ import io.kodama.core.uploads.FileRejectedException;
 import io.kodama.feature.attachments.FileReceiver;
 import io.kodama.feature.attachments.FileReceiver.IncomingFile;
 import io.kodama.feature.attachments.FileReceiver.Outcome;
+import io.kodama.feature.attachments.TranscriptStore;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportReport.Result;
 import io.kodama.model.Attachment;
 import io.kodama.model.FileId;
+import io.kodama.model.Message;
+import io.kodama.model.MessageExtras.Forwarded;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.io.IOException;
@@ -105,6 +108,20 @@ record AttachmentImporter(
   List<Attachment> storeForwarded(RoomId roomId, UserId author, ImportItem item) {
     List<SourceFile> files = item.message().extras().forwardedFiles();
     return storeAvailable(roomId, author, filesOf(item, "/forwarded/", files));
+  }
+
+  /** Copies the transcripts of the uploads from {@link #storeForwarded} to the message's files. */
+  void copyForwardedTranscripts(Message message) {
+    Forwarded forwarded = message.extras().forwarded();
+    if (forwarded != null) {
+      forwarded.files().stream()
+          .filter(Attachment::isVoiceMessage)
+          .forEach(copy -> transcripts().copyFromUpload(copy.fileId()));
+    }
+  }
+
+  private TranscriptStore transcripts() {
+    return new TranscriptStore(ports.imports().database());
   }
 
   private List<Attachment> storeAvailable(RoomId roomId, UserId author, List<PendingFile> files) {
@@ -220,6 +237,9 @@ record AttachmentImporter(
               new IncomingFile(roomId, author, file.name(), -1, bytes, null, true), maxFileSize);
       if (outcome instanceof Outcome.Stored(Attachment stored)) {
         ports.imports().saveImportedFile(pendingFile.id(), stored.fileId());
+        if (file.transcript() != null && stored.isVoiceMessage()) {
+          transcripts().save(stored.fileId(), file.transcript());
+        }
         return Optional.of(stored);
       }
       fail(

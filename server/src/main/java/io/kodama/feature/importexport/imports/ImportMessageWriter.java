@@ -206,6 +206,7 @@ final class ImportMessageWriter {
                 throw new IOException("room " + target + " was deleted during the import");
           };
       stored.put(message.clientId(), message.seq());
+      files.copyForwardedTranscripts(message);
       List<Mention> expectedMentions = mentions.resolve(message, draft.getValue());
       Long quote = draft.getKey().placement().quoteSeq();
       boolean isComplete =

@@ -1,5 +1,6 @@
 package io.kodama.feature.importexport.imports;
 
+import io.kodama.feature.attachments.Transcript;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,8 +8,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param path the path in the export; null if the file is not included
  * @param url the original URL; null if unknown
+ * @param transcript only a Kodama export has one
  */
-public record SourceFile(String name, @Nullable String path, @Nullable String url) {
+public record SourceFile(
+    String name, @Nullable String path, @Nullable String url, @Nullable Transcript transcript) {
+
+  public SourceFile(String name, @Nullable String path, @Nullable String url) {
+    this(name, path, url, null);
+  }
 
   /** Returns the reason for skipping this file when it is unavailable. */
   SkipReason skipReason() {

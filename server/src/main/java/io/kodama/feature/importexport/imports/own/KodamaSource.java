@@ -3,6 +3,7 @@ package io.kodama.feature.importexport.imports.own;
 import static io.kodama.feature.importexport.imports.own.KodamaExportFields.id;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.feature.attachments.Transcript;
 import io.kodama.feature.importexport.imports.ImportBundle;
 import io.kodama.feature.importexport.imports.ImportLimitException;
 import io.kodama.feature.importexport.imports.ImportReport;
@@ -157,7 +158,7 @@ public record KodamaSource(ImportBundle bundle) implements ImportSource {
     }
     List<SourceFile> files = new ArrayList<>();
     for (JsonNode file : message.path("files")) {
-      files.add(file(file));
+      files.add(attachment(file, place, sink));
     }
     String type = message.path("message_type").asText("text");
     long seq = message.path("seq").asLong();
@@ -187,7 +188,7 @@ public record KodamaSource(ImportBundle bundle) implements ImportSource {
 
   private SourceExtras extras(JsonNode message, String place, Sink sink) {
     try {
-      return KodamaExtrasParser.read(message, this::file);
+      return KodamaExtrasParser.read(message, file -> attachment(file, place, sink));
     } catch (IllegalArgumentException e) {
       sink.skipped(
           ImportReport.Kind.OTHER,
@@ -229,6 +230,22 @@ public record KodamaSource(ImportBundle bundle) implements ImportSource {
   private SourceFile file(JsonNode file) {
     String path = file.path("path").asText("");
     return new SourceFile(file.path("name").asText(""), bundle.find(path).orElse(null), null);
+  }
+
+  private SourceFile attachment(JsonNode value, String place, Sink sink) {
+    SourceFile file = file(value);
+    if (!value.hasNonNull("transcript")) {
+      return file;
+    }
+    try {
+      var transcript =
+          new Transcript(
+              value.at("/transcript/text").asText(""), value.at("/transcript/host").asText(""));
+      return new SourceFile(file.name(), file.path(), null, transcript);
+    } catch (IllegalArgumentException e) {
+      sink.skipped(ImportReport.Kind.OTHER, SkipReason.BROKEN, "a transcript in " + place);
+      return file;
+    }
   }
 
   @Override
