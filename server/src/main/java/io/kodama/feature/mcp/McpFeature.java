@@ -2,10 +2,13 @@ package io.kodama.feature.mcp;
 
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
+import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.feature.UserDataExport;
 import io.kodama.core.rest.IntegrationRequests;
 import io.kodama.core.rest.Routes;
+import io.kodama.feature.attachments.AttachmentsFeature;
+import io.kodama.feature.attachments.TranscriptStore;
 import io.kodama.model.UserId;
 import io.kodama.platform.http.IntegrationType;
 import io.kodama.platform.outbound.BoundedHttpClient;
@@ -17,6 +20,7 @@ import java.util.List;
  * The Model Context Protocol endpoint for AI assistants, and its OAuth authorization server. Its
  * tools call the routes of the features that are listed before it.
  */
+@DependsOn(AttachmentsFeature.class)
 public record McpFeature(CoreServices core) implements Feature {
 
   /** The requests of an MCP client. The user's browser opens the authorization page. */
@@ -68,7 +72,10 @@ public record McpFeature(CoreServices core) implements Feature {
     return new McpTools(
         new McpApiCaller(api.api(), List.copyOf(api.api().endpoints())),
         new McpResultEnricher(
-            core.stores().visibility(), new RoomNameStore(core.database()), api.urls()));
+            core.stores().visibility(),
+            new RoomNameStore(core.database()),
+            new TranscriptStore(core.database()),
+            api.urls()));
   }
 
   private OAuthClients createClients() {

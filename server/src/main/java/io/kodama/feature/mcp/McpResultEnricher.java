@@ -6,15 +6,26 @@ import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.PublicUrls;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.core.user.UserVisibility;
+import io.kodama.feature.attachments.Transcript;
+import io.kodama.feature.attachments.TranscriptStore;
+import io.kodama.model.FileId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.runtime.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/** Adds names and permalinks to an API response, with two queries for a page of any size. */
-record McpResultEnricher(UserVisibility visibility, RoomNameStore roomNames, PublicUrls urls) {
+/**
+ * Adds names, permalinks and stored transcripts to an API response, with at most three queries for
+ * a page of any size.
+ */
+record McpResultEnricher(
+    UserVisibility visibility,
+    RoomNameStore roomNames,
+    TranscriptStore transcripts,
+    PublicUrls urls) {
 
   /** Changes and returns a room, or a page of messages or rooms. Other responses stay unchanged. */
   ObjectNode enrich(ApiRequest request, ObjectNode response) {
@@ -34,7 +45,33 @@ record McpResultEnricher(UserVisibility visibility, RoomNameStore roomNames, Pub
         item.set("author", author);
       }
     }
+    addTranscripts(request.userId(), items);
     return response.set("users", users);
+  }
+
+  /** Checks access again, because a message's data can imitate a message and name any file. */
+  private void addTranscripts(UserId reader, List<ObjectNode> messages) {
+    List<JsonNode> audio =
+        messages.stream()
+            .flatMap(message -> Stream.of(message, message.path("forwarded")))
+            .flatMap(part -> part.path("files").valueStream())
+            .filter(file -> file.path("content_type").asText().startsWith("audio/"))
+            .toList();
+    if (audio.isEmpty()) {
+      return;
+    }
+    Map<FileId, Transcript> found =
+        transcripts.findReadable(audio.stream().map(McpResultEnricher::fileOf).toList(), reader);
+    for (JsonNode file : audio) {
+      Transcript transcript = found.get(fileOf(file));
+      if (transcript != null) {
+        ((ObjectNode) file).set("transcript", Json.JSON.valueToTree(transcript));
+      }
+    }
+  }
+
+  private static FileId fileOf(JsonNode file) {
+    return new FileId(file.path("file_id").asLong());
   }
 
   /** Omits the source of a forward, because the user may be unable to read its room. */

@@ -6,6 +6,10 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
+import io.kodama.feature.attachments.TestVoiceMessages;
+import io.kodama.feature.attachments.Transcript;
+import io.kodama.feature.attachments.TranscriptStore;
+import io.kodama.model.FileId;
 import io.kodama.model.RoomId;
 import io.kodama.platform.runtime.Json;
 import java.io.IOException;
@@ -65,6 +69,25 @@ class McpResultsIT {
         .endsWith("/r/" + room + "/1");
     assertThat(page.at("/messages/1/permalink").asText()).endsWith("/r/" + room + "/thread/1/2");
     assertThat(page.at("/users/" + ann.id() + "/username").asText()).isEqualTo(ann.username());
+  }
+
+  @Test
+  void shouldAddOnlyTranscriptsThatTheUserMayRead() throws IOException {
+    FileId shared = TestVoiceMessages.send(ben, room);
+    FileId hidden = TestVoiceMessages.send(ben, api.createGroup(ben));
+    TranscriptStore transcripts = new TranscriptStore(api.database);
+    transcripts.save(shared, new Transcript("See you at noon", "whisper.example"));
+    transcripts.save(hidden, new Transcript("zqxhiddenk", "whisper.example"));
+    Map<String, ?> file = Map.of("file_id", hidden.toString(), "content_type", "audio/wav");
+    Map<String, ?> imitation = Map.of("room_id", room.toString(), "files", List.of(file));
+    send(ann, 2, Map.of("data", Map.of("last_message", imitation)));
+
+    JsonNode page = call(ann, "read_messages", Map.of("room_id", room.toString()));
+
+    assertThat(page.at("/messages/0/files/0/transcript/text").asText())
+        .isEqualTo("See you at noon");
+    assertThat(page.at("/messages/0/files/0/transcript/made_by_model").asBoolean()).isTrue();
+    assertThat(page.toString()).doesNotContain("zqxhiddenk");
   }
 
   @Test
