@@ -15,6 +15,8 @@ paths:
         - `sidebar.json` and, if the caller has such data, `usernames.json`, `email.json`, `usage.json`, `drafts.json`,
           `groups.json`, `moderation.json`, `ldap.json` and `scim.json`.
         - `files/`, with the files that the caller uploaded.
+        - `transcripts.json`, if the caller has sent voice messages: their stored transcripts, each with `file_id`, `text`, the model's `host`
+          and `made_by_model: true`.
 
         The archive is streamed, so its size is not known in advance. The server streams only a few archives at a time and returns 503
         beyond that. A room that the caller has left appears under its name at that time, and its messages have no `reactions`,
@@ -265,6 +267,7 @@ paths:
         - `reactions.json`, `responses.json` and `calls.json`: a held user's own current responses and calls, as in `GET /users/me/archive`.
         - `deleted-files.json`: the deleted files.
         - `files/`: all files.
+        - `transcripts.json`: the transcripts of current and deleted voice messages, as in `GET /users/me/archive`.
       security: [{access_token: []}, {api_key: []}]
       responses:
         "200":

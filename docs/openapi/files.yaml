@@ -351,6 +351,7 @@ paths:
                         url: {type: string, description: A path on the server or an absolute URL.}
                         preview_url: {type: string, description: The URL of the smallest thumbnail. Its `preview` parameter can be changed to any width in the file's `preview` list.}
                         expires_at: {$ref: "#/components/schemas/Timestamp"}
+                        has_transcript: {type: boolean, description: True if the file is a voice message with a stored transcript. Otherwise absent.}
               examples:
                 one:
                   value:

@@ -718,7 +718,7 @@ components:
       required: [file_id, excerpt, matches]
       properties:
         file_id: {$ref: "#/components/schemas/Id"}
-        excerpt: {type: string, description: "Plain text from the file around the match, at most about 240 characters."}
+        excerpt: {type: string, description: "Plain text from the file around the match, at most about 240 characters. For a voice message, it is from the transcript that a model made."}
         matches:
           description: The matching ranges in `excerpt`, in ascending order and without overlaps.
           type: array

@@ -1072,12 +1072,17 @@ export interface FileLink {
    */
   readonly previewUrl?: string;
   readonly expiresAt: string;
+  /** True if the file is a voice message with a stored transcript. Otherwise absent. */
+  readonly hasTranscript?: boolean;
 }
 
 /** A match in the text of an attached file. */
 export interface FileMatch {
   readonly fileId: string;
-  /** Plain text from the file around the match, at most about 240 characters. */
+  /**
+   * Plain text from the file around the match, at most about 240 characters. For a voice
+   * message, it is from the transcript that a model made.
+   */
   readonly excerpt: string;
   /** The matching ranges in `excerpt`, in ascending order and without overlaps. */
   readonly matches: readonly MatchRange[];
@@ -3289,6 +3294,15 @@ export interface SummaryRequest {
 export interface ThreadPage {
   readonly threads: readonly FollowedThread[];
   readonly nextCursor?: string;
+}
+
+/** The text that a speech model recognized in a voice message. Label it as made by a model. */
+export interface Transcript {
+  readonly status: "done" | "pending";
+  /** Plain text, never Markdown. Empty if the model found no speech. Absent while pending. */
+  readonly text?: string;
+  /** The host of the model that made the transcript. Absent while pending. */
+  readonly host?: string;
 }
 
 /** A model's translation of one message. Show the original of each text that is absent. */
