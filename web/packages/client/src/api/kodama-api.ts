@@ -30,6 +30,7 @@ import { SearchMethods } from "./search/methods.js";
 import { AccessApi } from "./signin/access-api.js";
 import { SignInMethods } from "./signin/methods.js";
 import { SummaryMethods } from "./summaries/methods.js";
+import { TranscriptMethods } from "./transcripts/methods.js";
 import { TranslationMethods } from "./translations/methods.js";
 import { UserMethods } from "./users/methods.js";
 import { ViewsApi } from "./views/views-api.js";
@@ -62,6 +63,7 @@ export interface KodamaApi
     SearchMethods,
     SavedMessageMethods,
     SummaryMethods,
+    TranscriptMethods,
     TranslationMethods,
     NotificationMethods,
     ComplianceMethods,
@@ -156,6 +158,7 @@ applyMixins(KodamaApi, [
   SearchMethods,
   SavedMessageMethods,
   SummaryMethods,
+  TranscriptMethods,
   TranslationMethods,
   NotificationMethods,
   ComplianceMethods,

@@ -4,6 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.SharedRows;
+import io.kodama.feature.attachments.TestVoiceMessages;
+import io.kodama.feature.attachments.Transcript;
+import io.kodama.feature.attachments.TranscriptStore;
+import io.kodama.model.FileId;
 import io.kodama.releases.ExternalServices;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
@@ -66,7 +70,17 @@ public record MarkerScenario(
         link,
         user.post(room, "'content':'%s','thread_seq':1,'quote_seq':1,'confirm':true", word()),
         user.post(room, "'content':'Offer','data':{'item':'%s'}", word()),
-        user.post(room, "'content':'FYI','forward':{'room_id':'%s','seq':1}", room));
+        user.post(room, "'content':'FYI','forward':{'room_id':'%s','seq':1}", room),
+        sendVoiceMessage());
+  }
+
+  private String sendVoiceMessage() {
+    String upload = "POST /rooms/" + room + "/files?name=" + TestVoiceMessages.NAME;
+    String file = user.upload(upload, TestVoiceMessages.wav()).text("file_id");
+    String message = user.post(room, "'file_ids':['%s']", file);
+    new TranscriptStore(catalog.database())
+        .save(FileId.parse(file).orElseThrow(), new Transcript(word(), "whisper.example"));
+    return message;
   }
 
   void leaveUnsentContent() {
