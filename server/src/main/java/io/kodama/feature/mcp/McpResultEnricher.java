@@ -79,7 +79,15 @@ record McpResultEnricher(
     List<JsonNode> items = new ArrayList<>(response.findValues("last_message"));
     items.add(response);
     for (String list :
-        List.of("messages", "close_matches", "threads", "rooms", "owed", "awaited", "scheduled")) {
+        List.of(
+            "messages",
+            "close_matches",
+            "threads",
+            "context",
+            "rooms",
+            "owed",
+            "awaited",
+            "scheduled")) {
       response.path(list).forEach(items::add);
     }
     return items.stream().filter(item -> item.has("room_id")).map(ObjectNode.class::cast).toList();
