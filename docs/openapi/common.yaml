@@ -281,6 +281,13 @@ components:
         | `encrypted_file` | The virus scanner cannot check the file, because it is encrypted. |
         | `scan_limit` | The file exceeds the limits of the virus scanner. |
         | `scanner_unavailable` | The virus scanner is unavailable. |
+        | `model_not_connected` | No model of the required kind is connected. |
+        | `model_not_allowed` | The user lacks the permission or is a guest, or the model is turned off in the room. |
+        | `model_unavailable` | The model's server is unreachable or rejected the call. |
+        | `model_timeout` | The model did not respond in time. |
+        | `model_bad_answer` | The model's answer is unusable, or the input is too long for it. |
+        | `model_busy` | Too many requests are waiting for the model. Retry. |
+        | `model_daily_limit` | The user has reached `model.daily-limit`. |
     Problem:
       type: object
       required: [type, status, title, detail, code]

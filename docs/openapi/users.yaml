@@ -159,7 +159,7 @@ paths:
           in: query
           description: The parts to return in `included`, separated by commas. The example lists all of them.
           schema: {type: string}
-          example: self,notifications,sidebar,threads,mentions,saved,blocks,groups,scheduled,drafts,requests
+          example: self,notifications,sidebar,threads,mentions,saved,blocks,groups,scheduled,drafts,requests,model
       responses:
         "200":
           description: The requested parts.
@@ -443,6 +443,7 @@ components:
             groups: {$ref: "#/components/schemas/GroupPage", description: "The body of `GET /users/me/groups`."}
             scheduled: {$ref: "#/components/schemas/ScheduledMessagePage", description: "The body of `GET /scheduled?limit=200`."}
             requests: {$ref: "#/components/schemas/RequestList", description: "The body of `GET /requests`."}
+            model: {$ref: "#/components/schemas/ModelAccess", description: "The body of `GET /model`."}
     ChangedProfiles:
       type: object
       required: [users, next_cursor, reset]
@@ -461,8 +462,8 @@ components:
           type: array
           items: {type: string}
           description: |
-            The caller's permissions: any of `create_channels`, `invite_members`, `invite_guests`, `export_rooms`, `add_webhooks` and
-            `connect_assistants`. An operation returns 403 `not_allowed` without its permission.
+            The caller's permissions: any of `create_channels`, `invite_members`, `invite_guests`, `export_rooms`, `add_webhooks`,
+            `connect_assistants` and `use_model`. An operation returns 403 `not_allowed` without its permission.
         user_manager: {type: boolean, x-const: true, description: True for a user manager. Otherwise absent.}
         managed: {type: boolean, x-const: true, description: "True for a managed user, who cannot edit their profile or open direct rooms."}
         user_id: {$ref: "#/components/schemas/Id"}

@@ -246,6 +246,8 @@ export const CALLS: Record<string, (api: Api, body: never) => Promise<unknown>> 
   getLdapStatus: (api) => api.admin.ldap.status(),
   testEmail: (api, { values, to }: { values: Record<string, string>; to: string }) =>
     api.admin.config.testEmail(values, to),
+  testModel: (api, { values }: { values: Record<string, string> }) =>
+    api.admin.config.testModel(values),
   previewSignIn: (api, { values }: { values: Record<string, string> }) =>
     api.admin.config.previewSignIn(values),
   testSso: (api, { values, provider }: { values: Record<string, string>; provider: string }) =>

@@ -18,6 +18,7 @@ const SOURCES: Readonly<Record<string, string>> = {
   bots: "docs/develop/bots.md",
   "api-keys": "docs/admin/credentials.md#api-keys",
   assistants: "docs/develop/mcp.md",
+  model: "docs/admin/language-model.md",
   calls: "docs/admin/calls.md",
   import: "docs/admin/import.md",
   export: "docs/admin/export.md",

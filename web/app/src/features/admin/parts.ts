@@ -9,6 +9,7 @@ import McpSettings from "./access/McpSettings";
 import AuditLog from "./audit/AuditLog";
 import CallsPage from "./calls/CallsPage";
 import EmailPage from "./config/EmailPage";
+import ModelPage from "./config/ModelPage";
 import SsoPage from "./config/SsoPage";
 import DirectoryPage from "./directory/DirectoryPage";
 import GroupList from "./groups/GroupList";
@@ -45,6 +46,7 @@ export const PART_CONTENT: Readonly<Record<string, ComponentType>> = {
   bots: Bots,
   "api-keys": ApiKeysPage,
   assistants: McpSettings,
+  model: ModelPage,
   calls: CallsPage,
   import: ImportChat,
   export: ExportChat,

@@ -57,6 +57,7 @@ const SECTIONS = [
           "export-rooms": "permissions.export-rooms",
           "add-webhooks": "permissions.add-webhooks",
           "connect-assistants": "permissions.connect-assistants",
+          "use-model": "permissions.use-model",
           "add-emoji": "team.emoji",
           "override-retention": "team.keep.rooms",
         },
@@ -138,6 +139,11 @@ const SECTIONS = [
         id: "assistants",
         title: "section.assistants",
         settings: { documents: "mcpSettings.documents", "redirect-uris": "mcpSettings.uris" },
+      },
+      {
+        id: "model",
+        title: "section.model",
+        settings: { speech: "config.model.speech-name", "daily-limit": "config.model.daily-limit" },
       },
       {
         id: "calls",

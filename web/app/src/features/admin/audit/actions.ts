@@ -69,6 +69,7 @@ export const ACTIONS = [
   "room_deleted",
   "room_exported",
   "room_handed_over",
+  "room_model_changed",
   "room_restored",
   "rooms_exported",
   "second_step_off",

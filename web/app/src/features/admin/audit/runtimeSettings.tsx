@@ -14,6 +14,7 @@ export const RUNTIME_LABELS: Readonly<Record<string, PlainKey>> = {
   "permissions.export-rooms": "permissions.export-rooms",
   "permissions.add-webhooks": "permissions.add-webhooks",
   "permissions.connect-assistants": "permissions.connect-assistants",
+  "permissions.use-model": "permissions.use-model",
   "sign-in.sso-only": "signInPolicy.ssoOnly",
   "sign-in.exempt-guests": "signInPolicy.guests",
   "sign-in.emergency-admins": "signInPolicy.emergency",

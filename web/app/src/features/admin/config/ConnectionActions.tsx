@@ -1,4 +1,4 @@
-import type { ConfigValues, ConnectionReport, LdapTestResult } from "@kodama/client";
+import type { ConfigValues, ConnectionReport, LdapTestResult, ModelTestResult } from "@kodama/client";
 import { Button } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
 import { ConfirmDialog } from "@kodama/ui/requests";
@@ -6,7 +6,7 @@ import { useState } from "react";
 import { CheckResult } from "../CheckResult";
 import { useConfigForm } from "./ConfigForm";
 
-type Report = ConnectionReport | LdapTestResult;
+type Report = ConnectionReport | LdapTestResult | ModelTestResult;
 
 /** Tests the form's values without saving them. The result disappears when they change. */
 export function TestButton({ test }: { readonly test: (values: ConfigValues) => Promise<Report> }) {

@@ -15,7 +15,8 @@ interface Props {
     | "invite-guests"
     | "export-rooms"
     | "add-webhooks"
-    | "connect-assistants";
+    | "connect-assistants"
+    | "use-model";
   readonly groups: readonly Group[];
   /** The audience while the setting is empty. */
   readonly fallback?: string;

@@ -49,6 +49,7 @@ function PermissionsForm() {
         <PermissionRow name="export-rooms" groups={groups} />
         <PermissionRow name="add-webhooks" groups={groups} />
         <PermissionRow name="connect-assistants" groups={groups} />
+        <PermissionRow name="use-model" groups={groups} />
         <TeamChoice
           name="emoji"
           label={t("team.emoji")}

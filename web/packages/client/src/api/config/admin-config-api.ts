@@ -4,6 +4,7 @@ import type {
   ConfigValues,
   ConnectionReport,
   LdapTestResult,
+  ModelTestResult,
   ScannerTestResult,
   ServerConfig,
   SignInPreview,
@@ -42,6 +43,11 @@ export class AdminConfigApi extends ApiBase {
   /** Returns the users whom unsaved values would lock out. */
   previewSignIn(values: ConfigValues, options?: CallOptions): Promise<SignInPreview> {
     return this.http.post("/admin/sign-in/preview", { values }, options);
+  }
+
+  /** Tests the language model and the speech model with unsaved values. */
+  testModel(values: ConfigValues, options?: CallOptions): Promise<ModelTestResult> {
+    return this.http.post("/admin/model/test", { values }, options);
   }
 
   /** Tests LDAP with unsaved values. */

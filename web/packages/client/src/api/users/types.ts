@@ -7,7 +7,8 @@ export type TeamPermission =
   | "invite_guests"
   | "export_rooms"
   | "add_webhooks"
-  | "connect_assistants";
+  | "connect_assistants"
+  | "use_model";
 
 export type CreatedUser = Pick<UserAccount, "userId" | "username" | "guest" | "expiresAt">;
 

@@ -24,6 +24,8 @@ import io.kodama.feature.ldap.LdapSettings;
 import io.kodama.feature.linkpreviews.LinkPreviewsFeature;
 import io.kodama.feature.mcp.McpFeature;
 import io.kodama.feature.mentions.MentionsFeature;
+import io.kodama.feature.models.ModelSettings;
+import io.kodama.feature.models.ModelsFeature;
 import io.kodama.feature.moderation.ModerationFeature;
 import io.kodama.feature.notes.NotesFeature;
 import io.kodama.feature.notifications.NotificationsFeature;
@@ -62,7 +64,8 @@ public final class Features {
           LdapSettings.GROUP,
           ScimSettings.GROUP,
           OpenIdProviderSettings.GROUP,
-          DaysOffSettings.GROUP);
+          DaysOffSettings.GROUP,
+          ModelSettings.GROUP);
 
   /** Everything that waits for the end of a rolling upgrade. */
   public static final List<GatedFeature> GATES =
@@ -71,7 +74,8 @@ public final class Features {
           RoomPolicy.MEMBERS_MANAGE,
           ScheduledMessagesFeature.REPEAT,
           GatedDrafts.REQUESTS,
-          GatedDrafts.NOTES);
+          GatedDrafts.NOTES,
+          ModelsFeature.GATE);
 
   private final List<Feature> all = new ArrayList<>();
   private final List<Feature> replacements;
@@ -93,6 +97,7 @@ public final class Features {
     add(new LinkPreviewsFeature(core, attachments));
     var integrations = add(new IntegrationsFeature(core));
     var streams = add(new StreamsFeature(core));
+    add(new ModelsFeature(core));
     add(new PollsFeature(core));
     add(new ReactionsFeature(core));
     add(new ThreadsFeature(core));

@@ -44,6 +44,7 @@ public final class PermissionSettings {
       case EXPORT_ROOMS -> "Who can export a room of which they are a member.";
       case ADD_WEBHOOKS -> "Who can add incoming and outgoing webhooks to rooms that they manage.";
       case CONNECT_ASSISTANTS -> "Who can connect and use AI assistants (MCP).";
+      case USE_MODEL -> "Who can translate, summarize and transcribe with the connected model.";
     };
   }
 

@@ -9,7 +9,8 @@ public enum TeamPermission {
   INVITE_GUESTS,
   EXPORT_ROOMS,
   ADD_WEBHOOKS,
-  CONNECT_ASSISTANTS;
+  CONNECT_ASSISTANTS,
+  USE_MODEL;
 
   /** Returns the key of its setting. */
   public String key() {
@@ -18,12 +19,13 @@ public enum TeamPermission {
 
   /** Returns the error message for a user without this permission. */
   public String denial() {
-    return "You do not have permission to " + action() + ". Contact an administrator.";
+    String action = this == USE_MODEL ? "use the model" : action();
+    return "You do not have permission to " + action + ". Contact an administrator.";
   }
 
   /** Whether guests can use it. The room policy rejects their other actions. */
   public boolean appliesToGuests() {
-    return this == EXPORT_ROOMS || this == CONNECT_ASSISTANTS;
+    return this == EXPORT_ROOMS || this == CONNECT_ASSISTANTS || this == USE_MODEL;
   }
 
   boolean isInvitation() {

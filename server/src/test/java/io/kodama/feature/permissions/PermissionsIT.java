@@ -99,6 +99,7 @@ class PermissionsIT {
               path + "/listeners",
               webhook);
       case CONNECT_ASSISTANTS -> Map.of("/auth/assistants", Map.of("name", "Desk"));
+      case USE_MODEL -> Map.of(); // ModelsIT has the requests, which need a model
     };
   }
 
