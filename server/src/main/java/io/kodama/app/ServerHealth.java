@@ -14,6 +14,7 @@ import io.kodama.feature.integrations.IntegrationsFeature;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore;
 import io.kodama.feature.ldap.LdapFeature;
 import io.kodama.feature.ldap.SyncReport;
+import io.kodama.feature.models.ModelsFeature;
 import io.kodama.feature.search.SearchFeature;
 import io.kodama.feature.signin.SignInFeature;
 import io.kodama.feature.signin.oidc.OpenIdProviderConfig;
@@ -85,6 +86,9 @@ record ServerHealth(CoreServices core, Features features, MaintenanceMonitor mai
       probes.put(
           HealthCheck.SCANNER,
           HealthProbes.scanner(core.settings().supplier(UploadSettings.GROUP)));
+      probes.put(
+          HealthCheck.MODEL,
+          (_, _) -> features.get(ModelsFeature.class).problem().map(cause -> new Symptom(HealthProblem.MODEL_FAILING, "", cause)));
       OutgoingWebhookStore webhooks = features.get(IntegrationsFeature.class).outgoingWebhooks();
       if (webhooks.backend() != null) {
         probes.put(

@@ -21,6 +21,7 @@ public enum HealthCheck {
   SSO_LOGOUT,
   SEARCH,
   SCANNER,
+  MODEL,
   BACKEND_WEBHOOK;
 
   /** Returns the name in the API, in metrics and in the output of commands. */

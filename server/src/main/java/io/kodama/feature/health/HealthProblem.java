@@ -29,6 +29,7 @@ public enum HealthProblem {
   SEARCH_UNAVAILABLE(HealthCheck.SEARCH, 1),
   SEARCH_INDEX_FULL(HealthCheck.SEARCH, 1),
   SCANNER_UNAVAILABLE(HealthCheck.SCANNER, 2),
+  MODEL_FAILING(HealthCheck.MODEL, 10),
   BACKEND_WEBHOOK_DELAYED(HealthCheck.BACKEND_WEBHOOK, 15);
 
   private final HealthCheck check;

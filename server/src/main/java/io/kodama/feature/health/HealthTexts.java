@@ -143,6 +143,8 @@ public record HealthTexts(HealthProblem problem, Translator language) {
               TextKey.HEALTH_SCANNER_UNAVAILABLE_SUMMARY,
               null,
               TextKey.HEALTH_SCANNER_UNAVAILABLE_REMEDY);
+      case MODEL_FAILING ->
+          new Keys(TextKey.HEALTH_MODEL_FAILING_SUMMARY, null, TextKey.HEALTH_MODEL_FAILING_REMEDY);
       case BACKEND_WEBHOOK_DELAYED ->
           new Keys(
               TextKey.HEALTH_BACKEND_WEBHOOK_DELAYED_SUMMARY,

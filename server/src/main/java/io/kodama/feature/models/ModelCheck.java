@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** One run of "Test connection". It sends no content of users. Blocks. */
 final class ModelCheck {
@@ -64,7 +63,7 @@ final class ModelCheck {
     } catch (ModelException e) {
       // Other failures are left to the call below, because the list is optional.
       if (e.reason() == Reason.UNREACHABLE || e.reason() == Reason.TIMED_OUT) {
-        return fail("connect", e.getMessage());
+        return fail("connect", describe(e));
       }
     }
     pass("connect", endpoint.url().toString());
@@ -241,8 +240,8 @@ final class ModelCheck {
     return true;
   }
 
-  private boolean fail(String step, @Nullable String detail) {
-    steps.add(new StepResult(step, false, String.valueOf(detail)));
+  private boolean fail(String step, String detail) {
+    steps.add(new StepResult(step, false, detail));
     return false;
   }
 }

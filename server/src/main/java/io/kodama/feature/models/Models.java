@@ -1,15 +1,14 @@
 package io.kodama.feature.models;
 
+import io.kodama.core.rest.ApiRateLimits;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.permissions.TeamPermission;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.Caller;
-import io.kodama.core.rest.TimedWaits;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.feature.models.CallMonitor.Kind;
 import io.kodama.model.RoomId;
@@ -31,6 +30,7 @@ public final class Models {
 
   private final CoreServices core;
   private final RoomAccess access;
+  private final ApiRateLimits limits;
   private final RoomModelStore rooms;
   private final CallMonitor monitor;
   private final ModelQueue queue = new ModelQueue();
@@ -38,12 +38,11 @@ public final class Models {
   private final ModelHttpClient speechHttp = new ModelHttpClient(Duration.ofMinutes(10));
   private final Supplier<Optional<ChatModel>> chat;
 
-  Models(CoreServices core) {
-    CoreStores stores = core.stores();
+  Models(CoreServices core, RoomAccess access, ApiRateLimits limits, RoomModelStore rooms) {
     this.core = core;
-    this.access =
-        new RoomAccess(stores.rooms(), stores.visibility(), stores.guard(), core.permissions());
-    this.rooms = new RoomModelStore(core.database(), core.clock());
+    this.access = access;
+    this.limits = limits;
+    this.rooms = rooms;
     this.monitor = new CallMonitor(core.metrics(), core.clock());
     this.chat =
         core.settings()
@@ -138,14 +137,7 @@ public final class Models {
 
   private void charge(UserId user) {
     int limit = settings().dailyLimit();
-    Decision decision =
-        TimedWaits.await(
-                core.adapters()
-                    .limiter()
-                    .acquire("model:" + limit + ":" + user, Rate.perDay(limit, limit), 1),
-                Duration.ofSeconds(1),
-                "Rate limit check")
-            .orElseGet(Decision.Allowed::new);
+    Decision decision = limits.tryAcquire("model:" + limit + ":" + user, Rate.perDay(limit, limit));
     if (decision instanceof Decision.Limited(Duration retryAfter)) {
       throw ApiException.rateLimited(
               "You have reached your daily limit for the model. Try again later.", retryAfter)

@@ -1,5 +1,6 @@
 package io.kodama.feature.models;
 
+import java.util.Objects;
 import io.kodama.core.audit.AuditAction;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
@@ -20,34 +21,29 @@ public final class ModelsFeature implements Feature {
           "It has no routes for translations, summaries and transcripts.");
 
   private final CoreServices core;
-  private @Nullable Models models;
+  private volatile @Nullable Models models;
 
   public ModelsFeature(CoreServices core) {
     this.core = core;
   }
 
-  /** Call it in {@link #start} or later. */
-  public synchronized Models models() {
-    if (models == null) {
-      models = new Models(core);
-    }
-    return models;
+  @Override
+  public void registerRoutes(ApiContext api) {
+    RoomModelStore rooms = new RoomModelStore(core.database(), core.clock());
+    models = new Models(core, api.access(), api.limits(), rooms);
+    api.add(
+        new ModelRoutes(
+            models(), rooms, api.access(), core.settings(), core.database().versions()));
+  }
+
+  /** Available after {@link #registerRoutes}, and thus in that method of a dependent feature. */
+  public Models models() {
+    return Objects.requireNonNull(models, "the routes of the models are not registered");
   }
 
   /** Returns the cause, while the calls of this process to a model fail. Calls no model. */
   public Optional<String> problem() {
-    return models().problem();
-  }
-
-  @Override
-  public void registerRoutes(ApiContext api) {
-    api.add(
-        new ModelRoutes(
-            models(),
-            new RoomModelStore(core.database(), core.clock()),
-            api.access(),
-            core.settings(),
-            core.database().versions()));
+    return Optional.ofNullable(models).flatMap(Models::problem);
   }
 
   @Override

@@ -59,18 +59,22 @@ record SpeechClient(ModelHttpClient http, ModelEndpoint endpoint) implements Spe
                 }),
             BodyPublishers.ofByteArray(tail));
     try {
-      JsonNode text =
+      JsonNode response =
           http.send(
                   endpoint
                       .request("/audio/transcriptions")
                       .header("Content-Type", "multipart/form-data; boundary=" + boundary)
-                      .POST(BodyPublishers.fromPublisher(body, head.length + size + tail.length)))
-              .path("text");
-      if (!text.isTextual()) {
+                      .POST(BodyPublishers.fromPublisher(body, head.length + size + tail.length)));
+      if (!response.path("text").isTextual()) {
+        // whisper.cpp reports an unreadable file with status 200.
         throw new ModelException(
-            ModelException.Reason.BAD_ANSWER, "The response contains no transcript.");
+            ModelException.Reason.BAD_ANSWER,
+            "The response contains no transcript.",
+            0,
+            response.toString());
       }
-      return text.asText().strip();
+      // whisper.cpp marks silence, and ends each segment with a line break, even within a sentence.
+      return response.path("text").asText().replace("[BLANK_AUDIO]", "").replaceAll("\\s+", " ").strip();
     } finally {
       // The HTTP client closes only a stream that it has read to the end.
       opened.forEach(SpeechClient::close);

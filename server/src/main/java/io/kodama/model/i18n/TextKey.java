@@ -123,6 +123,8 @@ public enum TextKey {
   HEALTH_BACKEND_WEBHOOK_DELAYED_SUMMARY("health.backendWebhookDelayed.summary"),
   HEALTH_BACKEND_WEBHOOK_DELAYED_REMEDY("health.backendWebhookDelayed.remedy"),
   HEALTH_OLDEST_UNDELIVERED("health.oldestUndelivered", "time"),
+  HEALTH_MODEL_FAILING_SUMMARY("health.modelFailing.summary"),
+  HEALTH_MODEL_FAILING_REMEDY("health.modelFailing.remedy"),
   HEALTH_SCANNER_UNAVAILABLE_SUMMARY("health.scannerUnavailable.summary"),
   HEALTH_SCANNER_UNAVAILABLE_REMEDY("health.scannerUnavailable.remedy"),
   HEALTH_SEARCH_INDEX_FULL_SUMMARY("health.searchIndexFull.summary"),
