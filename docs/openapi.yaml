@@ -2142,7 +2142,7 @@ paths:
           in: query
           description: The parts to return in `included`, separated by commas. The example lists all of them.
           schema: {type: string}
-          example: self,notifications,sidebar,threads,mentions,saved,blocks,groups,scheduled,drafts,requests
+          example: self,notifications,sidebar,threads,mentions,saved,blocks,groups,scheduled,drafts,requests,model
       responses:
         "200":
           description: The requested parts.
@@ -9736,7 +9736,7 @@ paths:
                       type: object
                       required: [check, code, severity, process_id, since, summary, detail, cause, remedy]
                       properties:
-                        check: {type: string, description: "`disk`, `backup`, `certificate`, `config`, `requirements`, `ownership`, `message_loss`, `queue_policy`, `clock`, `jobs`, `skipped_items`, `email`, `directory`, `sso_logout`, `search`, `scanner` or `backend_webhook`. Later releases may add checks."}
+                        check: {type: string, description: "`disk`, `backup`, `certificate`, `config`, `requirements`, `ownership`, `message_loss`, `queue_policy`, `clock`, `jobs`, `skipped_items`, `email`, `directory`, `sso_logout`, `search`, `scanner`, `model` or `backend_webhook`. Later releases may add checks."}
                         code: {type: string, description: "Identifies the problem, such as `disk_low`."}
                         severity: {type: string, enum: [warning, critical], description: A critical problem keeps users from chatting or loses their messages.}
                         process_id: {type: string, description: The `server.name` of the process that found it.}
@@ -9983,6 +9983,110 @@ paths:
           content:
             text/html:
               schema: {type: string}
+  /model:
+    get:
+      operationId: getModel
+      x-permission: user_read
+      tags: [users]
+      summary: Get the models that you can use
+      description: Returns the hosts that receive content for translations, summaries and transcripts.
+      responses:
+        "200":
+          description: The connected models that the caller may use.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ModelAccess"}
+              examples:
+                both: {value: {chat: {host: llm.example.com}, speech: {host: whisper.example.com}}}
+                none: {value: {}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/model:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+    get:
+      operationId: getRoomModel
+      x-permission: user_read
+      tags: [rooms]
+      summary: Get whether a room may use the models
+      responses:
+        "200":
+          description: The room's setting.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/RoomModel"}
+              examples: {allowed: {value: {allowed: true}}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    put:
+      operationId: setRoomModel
+      x-permission: user_write
+      tags: [rooms]
+      summary: Allow or forbid the models in a room
+      description: For room admins, and for the backend of a managed room. Direct messages have no admins, so the setting cannot be changed there.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/RoomModel"}
+            examples: {forbid: {value: {allowed: false}}}
+      responses:
+        "200":
+          description: The room's new setting.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/RoomModel"}
+              examples: {forbidden: {value: {allowed: false}}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/model/test:
+    post:
+      operationId: testModel
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Test the model settings
+      description: |
+        Sends sample text and a second of silence to the models, for at most 25 seconds.
+        `values` are validated and applied as in `PATCH /admin/config`, but not stored. A failed test also returns 200.
+      security: [{access_token: []}, {api_key: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ConfigChange"}
+            examples:
+              unsaved: {value: {values: {model.context: "8192"}}}
+      responses:
+        "200":
+          description: The result of each step.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ModelTestResult"}
+              examples:
+                unreachable:
+                  value: {ok: false, steps: [{name: connect, ok: false, warning: false, detail: The host name was not found in DNS.}]}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/summaries:
     parameters:
       - $ref: "#/components/parameters/RoomId"
@@ -10807,6 +10911,13 @@ components:
         | `encrypted_file` | The virus scanner cannot check the file, because it is encrypted. |
         | `scan_limit` | The file exceeds the limits of the virus scanner. |
         | `scanner_unavailable` | The virus scanner is unavailable. |
+        | `model_not_connected` | No model of the required kind is connected. |
+        | `model_not_allowed` | The user lacks the permission or is a guest, or the model is turned off in the room. |
+        | `model_unavailable` | The model's server is unreachable or rejected the call. |
+        | `model_timeout` | The model did not respond in time. |
+        | `model_bad_answer` | The model's answer is unusable, or the input is too long for it. |
+        | `model_busy` | Too many requests are waiting for the model. Retry. |
+        | `model_daily_limit` | The user has reached `model.daily-limit`. |
     Problem:
       type: object
       required: [type, status, title, detail, code]
@@ -11485,6 +11596,7 @@ components:
             groups: {$ref: "#/components/schemas/GroupPage", description: "The body of `GET /users/me/groups`."}
             scheduled: {$ref: "#/components/schemas/ScheduledMessagePage", description: "The body of `GET /scheduled?limit=200`."}
             requests: {$ref: "#/components/schemas/RequestList", description: "The body of `GET /requests`."}
+            model: {$ref: "#/components/schemas/ModelAccess", description: "The body of `GET /model`."}
     ChangedProfiles:
       type: object
       required: [users, next_cursor, reset]
@@ -11503,8 +11615,8 @@ components:
           type: array
           items: {type: string}
           description: |
-            The caller's permissions: any of `create_channels`, `invite_members`, `invite_guests`, `export_rooms`, `add_webhooks` and
-            `connect_assistants`. An operation returns 403 `not_allowed` without its permission.
+            The caller's permissions: any of `create_channels`, `invite_members`, `invite_guests`, `export_rooms`, `add_webhooks`,
+            `connect_assistants` and `use_model`. An operation returns 403 `not_allowed` without its permission.
         user_manager: {type: boolean, x-const: true, description: True for a user manager. Otherwise absent.}
         managed: {type: boolean, x-const: true, description: "True for a managed user, who cannot edit their profile or open direct rooms."}
         user_id: {$ref: "#/components/schemas/Id"}
@@ -14978,6 +15090,38 @@ components:
           type: object
           description: The availability of each dependency, by name.
           additionalProperties: {type: boolean}
+    ModelAccess:
+      type: object
+      description: The models that a user may use. A room can still forbid them.
+      properties:
+        chat: {$ref: "#/components/schemas/ModelHost", description: The model for translations and summaries.}
+        speech: {$ref: "#/components/schemas/ModelHost", description: The model for transcripts.}
+    ModelHost:
+      type: object
+      required: [host]
+      properties:
+        host: {type: string, description: The host name or IP address that receives the content.}
+    RoomModel:
+      type: object
+      required: [allowed]
+      properties:
+        allowed: {type: boolean, description: "Whether the room's content may be sent to a model. Defaults to true, and to false in a managed room."}
+    ModelTestResult:
+      type: object
+      required: [ok, steps]
+      properties:
+        ok: {type: boolean, description: Whether all steps succeeded.}
+        steps:
+          type: array
+          description: Ends with the first step that failed.
+          items:
+            type: object
+            required: [name, ok, detail]
+            properties:
+              name: {enum: [connect, credentials, model, schema, speech, context]}
+              ok: {type: boolean}
+              warning: {type: boolean, description: Whether the step succeeded with a risk that `detail` describes.}
+              detail: {type: string, description: "The result, or what failed and how to fix it."}
     SummaryRequest:
       type: object
       required: [language]

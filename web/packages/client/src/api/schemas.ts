@@ -1238,7 +1238,7 @@ export interface HealthProblem {
   /**
    * `disk`, `backup`, `certificate`, `config`, `requirements`, `ownership`, `message_loss`,
    * `queue_policy`, `clock`, `jobs`, `skipped_items`, `email`, `directory`, `sso_logout`,
-   * `search`, `scanner` or `backend_webhook`. Later releases may add checks.
+   * `search`, `scanner`, `model` or `backend_webhook`. Later releases may add checks.
    */
   readonly check: string;
   /** Identifies the problem, such as `disk_low`. */
@@ -2036,6 +2036,33 @@ export interface MetricsSample {
   readonly batchMean: number;
   /** The mean number of messages per batch written to the ingest log. */
   readonly frameMean: number;
+}
+
+/** The models that a user may use. A room can still forbid them. */
+export interface ModelAccess {
+  /** The model for translations and summaries. */
+  readonly chat?: ModelHost;
+  /** The model for transcripts. */
+  readonly speech?: ModelHost;
+}
+
+export interface ModelHost {
+  /** The host name or IP address that receives the content. */
+  readonly host: string;
+}
+
+export interface ModelTestResult {
+  /** Whether all steps succeeded. */
+  readonly ok: boolean;
+  /** Ends with the first step that failed. */
+  readonly steps: readonly {
+    readonly name: "connect" | "credentials" | "model" | "schema" | "speech" | "context";
+    readonly ok: boolean;
+    /** Whether the step succeeded with a risk that `detail` describes. */
+    readonly warning?: boolean;
+    /** The result, or what failed and how to fix it. */
+    readonly detail: string;
+  }[];
 }
 
 export interface NewApiKey {
@@ -2873,6 +2900,14 @@ export interface RoomEvent {
   readonly timestamp: string;
 }
 
+export interface RoomModel {
+  /**
+   * Whether the room's content may be sent to a model. Defaults to true, and to false in a
+   * managed room.
+   */
+  readonly allowed: boolean;
+}
+
 export interface RoomNotificationSettings {
   /** The notification level for this room. Null uses the user's default. */
   readonly level?: NotificationLevel | null | undefined;
@@ -3010,8 +3045,8 @@ export interface Self extends User {
   readonly serverRetentionDays?: number;
   /**
    * The caller's permissions: any of `create_channels`, `invite_members`, `invite_guests`,
-   * `export_rooms`, `add_webhooks` and `connect_assistants`. An operation returns 403
-   * `not_allowed` without its permission.
+   * `export_rooms`, `add_webhooks`, `connect_assistants` and `use_model`. An operation returns
+   * 403 `not_allowed` without its permission.
    */
   readonly permissions?: readonly string[];
   /** True for a user manager. Otherwise absent. */
@@ -3378,6 +3413,14 @@ export interface TranslationError {
    * | `encrypted_file` | The virus scanner cannot check the file, because it is encrypted. |
    * | `scan_limit` | The file exceeds the limits of the virus scanner. |
    * | `scanner_unavailable` | The virus scanner is unavailable. |
+   * | `model_not_connected` | No model of the required kind is connected. |
+   * | `model_not_allowed` | The user lacks the permission or is a guest, or the model is turned
+   * off in the room. |
+   * | `model_unavailable` | The model's server is unreachable or rejected the call. |
+   * | `model_timeout` | The model did not respond in time. |
+   * | `model_bad_answer` | The model's answer is unusable, or the input is too long for it. |
+   * | `model_busy` | Too many requests are waiting for the model. Retry. |
+   * | `model_daily_limit` | The user has reached `model.daily-limit`. |
    */
   readonly reason?: string;
 }
@@ -3698,6 +3741,8 @@ export interface UserState {
   readonly scheduled?: ScheduledMessagePage;
   /** The body of `GET /requests`. */
   readonly requests?: RequestList;
+  /** The body of `GET /model`. */
+  readonly model?: ModelAccess;
 }
 
 /** The user's custom status. It has an emoji, text or both. */

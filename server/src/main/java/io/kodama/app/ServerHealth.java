@@ -88,7 +88,11 @@ record ServerHealth(CoreServices core, Features features, MaintenanceMonitor mai
           HealthProbes.scanner(core.settings().supplier(UploadSettings.GROUP)));
       probes.put(
           HealthCheck.MODEL,
-          (_, _) -> features.get(ModelsFeature.class).problem().map(cause -> new Symptom(HealthProblem.MODEL_FAILING, "", cause)));
+          (_, _) ->
+              features
+                  .get(ModelsFeature.class)
+                  .problem()
+                  .map(cause -> new Symptom(HealthProblem.MODEL_FAILING, "", cause)));
       OutgoingWebhookStore webhooks = features.get(IntegrationsFeature.class).outgoingWebhooks();
       if (webhooks.backend() != null) {
         probes.put(

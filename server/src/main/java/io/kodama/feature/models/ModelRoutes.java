@@ -56,7 +56,7 @@ record ModelRoutes(
   private ApiResponse get(ApiRequest request) {
     ModelSettings current = models.settings();
     boolean isAvailable =
-        (current.chat().isPresent() || current.speech().isPresent())
+        current.isConnected()
             && versions.allows(ModelsFeature.GATE)
             && models.denial(request.requireUser()).isEmpty();
     return ApiResponse.ok(

@@ -86,6 +86,10 @@ public record ModelSettings(
           integer(1, 1_000_000),
           "The model calls that one user can cause per day. Cached results do not count. The default covers a room with a new message every six seconds for eight hours.");
 
+  public boolean isConnected() {
+    return chat().isPresent() || speech().isPresent();
+  }
+
   /** Returns the language model, if one is connected. */
   Optional<ModelEndpoint> chat() {
     return chatEndpoint.filter(endpoint -> !endpoint.name().isEmpty());

@@ -1,12 +1,12 @@
 package io.kodama.feature.models;
 
-import io.kodama.core.rest.ApiRateLimits;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.permissions.TeamPermission;
 import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.Caller;
 import io.kodama.core.store.RoomStore.Membership;

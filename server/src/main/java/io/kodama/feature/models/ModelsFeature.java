@@ -1,6 +1,5 @@
 package io.kodama.feature.models;
 
-import java.util.Objects;
 import io.kodama.core.audit.AuditAction;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
@@ -8,6 +7,7 @@ import io.kodama.core.feature.Feature;
 import io.kodama.platform.version.GatedFeature;
 import io.kodama.platform.version.Release;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

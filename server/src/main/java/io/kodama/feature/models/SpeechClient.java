@@ -61,10 +61,10 @@ record SpeechClient(ModelHttpClient http, ModelEndpoint endpoint) implements Spe
     try {
       JsonNode response =
           http.send(
-                  endpoint
-                      .request("/audio/transcriptions")
-                      .header("Content-Type", "multipart/form-data; boundary=" + boundary)
-                      .POST(BodyPublishers.fromPublisher(body, head.length + size + tail.length)));
+              endpoint
+                  .request("/audio/transcriptions")
+                  .header("Content-Type", "multipart/form-data; boundary=" + boundary)
+                  .POST(BodyPublishers.fromPublisher(body, head.length + size + tail.length)));
       if (!response.path("text").isTextual()) {
         // whisper.cpp reports an unreadable file with status 200.
         throw new ModelException(
@@ -74,7 +74,12 @@ record SpeechClient(ModelHttpClient http, ModelEndpoint endpoint) implements Spe
             response.toString());
       }
       // whisper.cpp marks silence, and ends each segment with a line break, even within a sentence.
-      return response.path("text").asText().replace("[BLANK_AUDIO]", "").replaceAll("\\s+", " ").strip();
+      return response
+          .path("text")
+          .asText()
+          .replace("[BLANK_AUDIO]", "")
+          .replaceAll("\\s+", " ")
+          .strip();
     } finally {
       // The HTTP client closes only a stream that it has read to the end.
       opened.forEach(SpeechClient::close);

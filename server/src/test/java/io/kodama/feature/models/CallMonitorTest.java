@@ -1,5 +1,10 @@
 package io.kodama.feature.models;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kodama.feature.models.CallMonitor.Kind;
+import io.kodama.feature.models.ModelException.Reason;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,10 +13,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.kodama.feature.models.CallMonitor.Kind;
-import io.kodama.feature.models.ModelException.Reason;
 
 class CallMonitorTest {
   private final AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);

@@ -1,7 +1,10 @@
 package io.kodama.feature.models;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.TestResponse;
+import io.kodama.feature.models.StubModelServer.Response;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,8 +12,6 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.kodama.feature.models.StubModelServer.Response;
 
 /** Tests "Test connection". */
 class ModelCheckIT {

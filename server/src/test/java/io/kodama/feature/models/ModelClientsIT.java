@@ -1,7 +1,13 @@
 package io.kodama.feature.models;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.feature.models.ModelException.Reason;
+import io.kodama.feature.models.StubModelServer.Request;
+import io.kodama.feature.models.StubModelServer.Response;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.runtime.Json;
 import java.io.ByteArrayInputStream;
@@ -15,11 +21,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import io.kodama.feature.models.ModelException.Reason;
-import io.kodama.feature.models.StubModelServer.Request;
-import io.kodama.feature.models.StubModelServer.Response;
 
 /** Tests the chat and speech clients against the responses of different servers. */
 class ModelClientsIT {

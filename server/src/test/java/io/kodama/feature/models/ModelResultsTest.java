@@ -1,5 +1,9 @@
 package io.kodama.feature.models;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.kodama.core.rest.ApiException;
 import io.kodama.model.UserId;
 import io.kodama.platform.http.ErrorReason;
@@ -15,9 +19,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class ModelResultsTest {
   private static final UserId ANN = new UserId(1);

@@ -1,5 +1,8 @@
 package io.kodama.feature.models;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.kodama.app.SettingsCatalog;
 import java.util.HashMap;
 import java.util.Map;
@@ -7,8 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class ModelSettingsTest {
 
@@ -32,7 +33,12 @@ class ModelSettingsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"localhost:11434", "ftp://a.example", "http://u:p@a.example", "http://a.example?k"})
+      strings = {
+        "localhost:11434",
+        "ftp://a.example",
+        "http://u:p@a.example",
+        "http://a.example?k"
+      })
   void shouldExplainAnInvalidUrl(String url) {
     assertThatThrownBy(() -> read(Map.of("model.url", url)))
         .hasMessageContaining("such as http://localhost:11434/v1");
