@@ -18,6 +18,7 @@ import { McpMethods } from "./mcp/methods.js";
 import { MessageChangesApi } from "./messages/message-changes-api.js";
 import { MessageMethods } from "./messages/methods.js";
 import { ThreadsApi } from "./messages/threads-api.js";
+import { ModelMethods } from "./models/methods.js";
 import { ModerationApi } from "./moderation/moderation-api.js";
 import { NoteMethods } from "./notes/methods.js";
 import { NotificationMethods } from "./notifications/methods.js";
@@ -60,6 +61,7 @@ export interface KodamaApi
     MessageMethods,
     RequestMethods,
     NoteMethods,
+    ModelMethods,
     SearchMethods,
     SavedMessageMethods,
     SummaryMethods,
@@ -155,6 +157,7 @@ applyMixins(KodamaApi, [
   MessageMethods,
   RequestMethods,
   NoteMethods,
+  ModelMethods,
   SearchMethods,
   SavedMessageMethods,
   SummaryMethods,
