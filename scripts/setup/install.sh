@@ -26,6 +26,7 @@ install() { # install NAME...
     sudo "$0" install-packages $(missing "$@")
   fi
   install_environments $(missing "$@") || true # Maven may still be installable
+  [[ " $(missing "$@") " != *' weights '* ]] || install_weights || true
   [[ " $* " != *' maven '* ]] || install_maven
 }
 
@@ -41,6 +42,9 @@ alternative() {
     postgresql) echo "put the programs of PostgreSQL 15 or newer on PATH (conda-forge has postgresql)" ;;
     java17) echo "set JAVA17_HOME to a Java 17, such as DIR/lib/jvm after: micromamba create -p DIR -c conda-forge openjdk=17" ;;
     actionlint) echo "put actionlint on PATH, or put micromamba on PATH and run: scripts/programs install actionlint" ;;
+    llama | whisper) echo "put $1-server on PATH, or put micromamba on PATH and run: scripts/programs install $1" ;;
+    ollama) echo "put ollama on PATH, or put micromamba on PATH and run: scripts/programs install ollama" ;;
+    weights) echo "put curl on PATH, allow connections to huggingface.co, and run: scripts/programs install weights" ;;
     slapd) echo "run the tests on Debian or Ubuntu with the package slapd" ;;
     samba) echo "run the tests as root on Debian or Ubuntu with the packages samba-ad-dc and samba-ad-provision" ;;
     namespaces) echo "run the tests on Linux with iproute2 and nftables, as a user who may create user namespaces" ;;

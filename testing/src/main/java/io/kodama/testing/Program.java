@@ -21,12 +21,15 @@ public enum Program {
    * The test cluster of {@code deploy/check/kubernetes}. It needs root, cgroup v1 and micromamba.
    */
   KUBERNETES,
+  /** The server of llama.cpp. */
+  LLAMA,
   MICROMAMBA,
   MMDEBSTRAP,
   MOSQUITTO,
   /** Permission to create user and network namespaces, and the tools to configure them. */
   NAMESPACES,
   NGINX,
+  OLLAMA,
   PGBOUNCER,
   /** The system's PostgreSQL, used by local clusters. The embedded one is always available. */
   POSTGRESQL,
@@ -38,8 +41,14 @@ public enum Program {
   SAMBA,
   /** The OpenLDAP server. */
   SLAPD,
+  /** eSpeak NG to synthesize speech, FFmpeg to encode it, and Python to convert Whisper. */
+  SPEECH,
   /** Permission to mount a tmpfs, which serves as a small disk. It needs root on Linux. */
-  TMPFS;
+  TMPFS,
+  /** A directory with the trained models that {@code scripts/setup/weights.txt} lists. */
+  WEIGHTS,
+  /** The server of whisper.cpp. */
+  WHISPER;
 
   /** Returns the name that {@code scripts/programs} uses. */
   @Override

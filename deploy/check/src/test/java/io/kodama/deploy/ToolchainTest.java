@@ -30,7 +30,7 @@ class ToolchainTest {
 
   private static final String UTILITIES =
       "awk bash cat chmod cmp cp cut dirname find flock grep ln mkdir mktemp mv nproc readlink rm"
-          + " script sed sh sleep tail touch tr";
+          + " script sed sh sha256sum sleep tail touch tr";
 
   private static final String STARTED = "kodama.jar run";
 
@@ -336,6 +336,39 @@ class ToolchainTest {
     addConda("micromamba", "");
     assertThat(run(install)).startsWith("Installing actionlint").hasLineCount(1);
     assertThat(run(install)).isEmpty();
+  }
+
+  @Test
+  void shouldInstallEachModelServerIntoItsOwnEnvironment() throws Exception {
+    addConda("micromamba", "");
+    run("scripts/programs install llama ollama whisper");
+    assertThat(calls()).containsExactly("conda llama.txt", "conda ollama.txt", "conda whisper.txt");
+    assertThat(run("scripts/programs missing llama ollama whisper")).isEmpty();
+  }
+
+  @Test
+  void shouldInstallOnlyWeightsWithTheListedChecksum() throws Exception {
+    String install = "scripts/programs install weights; scripts/programs missing weights";
+    run(
+        "echo \"maker/model 1 file $(echo right | sha256sum | cut -c 1-64)\" >scripts/setup/weights.txt");
+    assertThat(run(install)).isEqualTo("weights");
+
+    system.fakeProgram("curl", "exit 22");
+    assertThat(run(install)).contains("Could not download").endsWith("\nweights");
+
+    String download = "echo \"$8\" >>calls; mkdir -p \"${7%/*}\"; echo >\"$7\" ";
+    system.fakeProgram("curl", download + "wrong");
+    assertThat(run(install)).contains("checksum").endsWith("\nweights");
+
+    system.fakeProgram("curl", download + "right");
+    assertThat(run(install)).startsWith("Installing models").hasLineCount(1);
+    assertThat(run(install)).isEmpty();
+
+    run("echo '# A changed list' >>scripts/setup/weights.txt");
+    assertThat(run(install)).startsWith("Installing models").hasLineCount(1);
+    assertThat(calls())
+        .hasSize(2)
+        .containsOnly("https://huggingface.co/maker/model/resolve/1/file");
   }
 
   @Test
