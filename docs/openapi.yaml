@@ -10228,7 +10228,7 @@ paths:
       summary: Translate messages
       description: |
         Translates messages with the connected language model. Request only the messages that the user is looking at. The server waits
-        about 15 seconds for the model. Repeat the request for the messages that are still `pending`.
+        up to 10 seconds for the model. Repeat the request for the messages that are still `pending`.
 
         The server translates a message's text, its forwarded text and its poll options. For a message with `blocks`, it translates `content`.
         It omits messages that do not exist, are deleted or are still streaming. Translations are cached in memory and never stored.
@@ -15193,7 +15193,7 @@ components:
           enum: [translated, same_language, unfaithful, pending, failed]
           description: |
             `same_language`: the message is in the reader's language, or has no words to translate. `unfaithful`: the model changed, dropped
-            or added code, a link, a mention, an emoji or a number, so the server discarded its answer. `pending`: repeat the request.
+            or added code, a link, a mention or a number, or dropped an emoji or most of the text. `pending`: repeat the request.
             `failed`: see `error`.
         source_language: {type: string, description: "The language of the original as a BCP 47 tag, according to the model."}
         content: {type: string, description: "The translation of the message's own text, in Markdown."}

@@ -3347,9 +3347,8 @@ export interface Translation {
   readonly rev?: number;
   /**
    * `same_language`: the message is in the reader's language, or has no words to translate.
-   * `unfaithful`: the model changed, dropped or added code, a link, a mention, an emoji or a
-   * number, so the server discarded its answer. `pending`: repeat the request. `failed`: see
-   * `error`.
+   * `unfaithful`: the model changed, dropped or added code, a link, a mention or a number, or
+   * dropped an emoji or most of the text. `pending`: repeat the request. `failed`: see `error`.
    */
   readonly status: "translated" | "same_language" | "unfaithful" | "pending" | "failed";
   /** The language of the original as a BCP 47 tag, according to the model. */
