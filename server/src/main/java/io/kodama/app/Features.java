@@ -48,6 +48,7 @@ import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
 import io.kodama.feature.slack.SlackFeature;
 import io.kodama.feature.streams.StreamsFeature;
 import io.kodama.feature.threads.ThreadsFeature;
+import io.kodama.feature.translations.TranslationsFeature;
 import io.kodama.feature.usage.UsageFeature;
 import io.kodama.feature.users.UsersFeature;
 import io.kodama.platform.config.SettingsSection;
@@ -97,7 +98,7 @@ public final class Features {
     add(new LinkPreviewsFeature(core, attachments));
     var integrations = add(new IntegrationsFeature(core));
     var streams = add(new StreamsFeature(core));
-    add(new ModelsFeature(core));
+    ModelsFeature models = add(new ModelsFeature(core));
     add(new PollsFeature(core));
     add(new ReactionsFeature(core));
     add(new ThreadsFeature(core));
@@ -118,6 +119,7 @@ public final class Features {
     add(new CallsFeature(core));
     add(new SidebarFeature(core));
     add(new DraftsFeature(core));
+    add(new TranslationsFeature(core, models));
     add(new ScheduledMessagesFeature(core));
     add(new EmojiFeature(core));
     add(new ComplianceFeature(core, attachments));
