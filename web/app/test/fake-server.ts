@@ -28,6 +28,7 @@ export class FakeServer {
     mentions: { messages: [] },
     saved: { messages: [] },
     blocks: { users: [] },
+    model: {},
     groups: { groups: [] },
     drafts: { drafts: [] },
     requests: { owed: [], awaited: [], hasMore: false },

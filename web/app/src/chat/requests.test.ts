@@ -7,7 +7,7 @@ import { FakeServer } from "../../test/fake-server";
 const RECONNECT = [
   "/profile-changes?cursor=c",
   "/rooms",
-  "/users/me/state?include=blocks,drafts,groups,mentions,notifications,requests,saved,scheduled,self,sidebar,threads",
+  "/users/me/state?include=blocks,drafts,groups,mentions,model,notifications,requests,saved,scheduled,self,sidebar,threads",
 ];
 const MEMBERS_AND_EVENTS = "/rooms/r1/messages?limit=1&include=members,events";
 const PIN = message(1, { rev: 1, pinnedAt: "2026-01-16T00:00:00.000Z" });

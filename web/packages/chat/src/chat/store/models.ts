@@ -1,9 +1,12 @@
-/** The connected models, each with the host that receives its input. */
-export interface Models {
-  /** Translates and summarizes. */
-  readonly chat?: { readonly host: string };
-  /** Transcribes. */
-  readonly speech?: { readonly host: string };
-}
+import type { ModelAccess } from "@kodama/client";
+import type { ChatState } from "./store";
 
-export const NO_MODELS: Models = {};
+const NO_MODELS: ModelAccess = {};
+
+/** Returns the models that the user may use in a room: none until it is known to allow them. */
+export function modelsIn(
+  { model, modelRooms }: Pick<ChatState, "model" | "modelRooms">,
+  roomId: string,
+): ModelAccess {
+  return modelRooms.get(roomId) ? model : NO_MODELS;
+}

@@ -3,6 +3,7 @@ import type {
   EphemeralMessage,
   EventPage,
   Message,
+  ModelAccess,
   NotificationSettings,
   RoomCall,
   RoomEvent,
@@ -12,7 +13,6 @@ import type {
 } from "@kodama/client";
 import { createStore } from "zustand/vanilla";
 import type { MemberList } from "./members";
-import { type Models, NO_MODELS } from "./models";
 import type { Rooms } from "./rooms";
 
 /** A toast message. A new `key` shows it again even if the text is the same. */
@@ -86,7 +86,7 @@ export interface ChatState {
   /** The calls in progress, by room. Empty while disconnected. */
   readonly calls: ReadonlyMap<string, RoomCall>;
   /** The connected models that the user may use. */
-  readonly model: Models;
+  readonly model: ModelAccess;
   /** Whether a room allows models. It has only the rooms that were requested. */
   readonly modelRooms: ReadonlyMap<string, boolean>;
   readonly toast: Toast | null;
@@ -121,7 +121,7 @@ export function createChatStore(self: Self) {
     presence: new Map(),
     typing: new Map(),
     calls: new Map(),
-    model: NO_MODELS,
+    model: {},
     modelRooms: new Map(),
     toast: null,
   }));

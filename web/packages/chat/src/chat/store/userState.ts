@@ -79,6 +79,15 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
     });
   }
 
+  function loadModel(): void {
+    void refresher.runNow("model", async (isLatest) => {
+      const model = await fetchState(api, "model", () => api.getModel());
+      if (isLatest()) {
+        store.setState({ model });
+      }
+    });
+  }
+
   /** Loads what the first screen needs, so it cannot wait for the connection. */
   function loadAccount(): void {
     loadSelf();
@@ -100,6 +109,7 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
       void rooms.load();
     }
     loadAccount();
+    loadModel();
     ownGroups.load();
     for (const { list } of [threads, mentions, saved]) {
       void list.load();

@@ -1,13 +1,18 @@
-import { useChatState } from "../../chat/context";
-import { type Models, NO_MODELS } from "../../chat/store/models";
+import type { ModelAccess } from "@kodama/client";
+import { useLoad } from "@kodama/ui/requests";
+import { useChat, useChatState } from "../../chat/context";
+import { modelsIn } from "../../chat/store/models";
+import { refreshModel } from "./refreshModel";
 
 /** Returns the connected models that the user may use. */
-export function useModel(): Models {
+export function useModel(): ModelAccess {
   return useChatState((state) => state.model);
 }
 
-/** Like `useModel`, but empty until the room is known to allow models. */
-export function useRoomModel(roomId: string): Models {
-  const model = useModel();
-  return useChatState((state) => state.modelRooms.get(roomId)) ? model : NO_MODELS;
+/** Like `useModel`, but empty until the room is known to allow models. Without a model, it requests nothing. */
+export function useRoomModel(roomId: string): ModelAccess {
+  const chat = useChat();
+  const enabled = useChatState(({ model }) => Boolean(model.chat ?? model.speech));
+  useLoad(() => refreshModel(chat, roomId), [chat, roomId], { enabled });
+  return useChatState((state) => modelsIn(state, roomId));
 }
