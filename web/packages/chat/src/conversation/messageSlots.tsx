@@ -6,7 +6,9 @@ import { pressedMessages } from "../features/integrations/bots/pressedMessages";
 import { MessageText } from "../features/messages/MessageText";
 import { QuickReplies } from "../features/messages/QuickReplies";
 import { Reactions } from "../features/messages/Reactions";
+import { useRoomModel } from "../features/model/useModel";
 import type { MessageSlots, RoomSlotProps } from "../features/timeline/slots";
+import { useHasTranslationNotice } from "../features/translations/translations";
 
 const NoteCard = lazyComponent(() => import("../features/notes/NoteCard"));
 const QuoteLine = lazyComponent(() => import("../features/messages/Quote"));
@@ -17,6 +19,7 @@ const MessageTools = lazyComponent(() => import("../features/messages/MessageToo
   lazyTexts: false,
 });
 const EmojiPicker = lazyComponent(() => import("../features/emoji/EmojiPicker"));
+const TranslationNotice = lazyComponent(() => import("../features/translations/TranslationNotice"));
 
 type FooterProps = ComponentProps<MessageSlots["Footer"]>;
 
@@ -111,9 +114,18 @@ export const plainEmojiSlot = (onChoose: (emoji: string) => void) => (
 );
 
 export function Tools(props: RoomSlotProps) {
+  const { roomId, role } = props.room;
+  // This also loads the room's switch, on which the message actions and the rows depend.
+  const host = useRoomModel(roomId).chat?.host;
+  const hasNotice = useHasTranslationNotice(roomId);
   return (
-    <Suspense>
-      {props.room.role !== null && <MessageTools {...props} emojiSlot={emojiSlot} />}
-    </Suspense>
+    <>
+      <Suspense>{role !== null && <MessageTools {...props} emojiSlot={emojiSlot} />}</Suspense>
+      <Suspense>
+        {host !== undefined && hasNotice && (
+          <TranslationNotice roomId={roomId} host={host} isThread={props.rootSeq !== undefined} />
+        )}
+      </Suspense>
+    </>
   );
 }

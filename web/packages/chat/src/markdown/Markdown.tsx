@@ -1,5 +1,5 @@
 import type { Mention } from "@kodama/client";
-import { useT } from "@kodama/ui/i18n";
+import { directionOf, type Language, useT } from "@kodama/ui/i18n";
 import { textDirection } from "@kodama/ui/text";
 import { memo, use, useMemo, useState } from "react";
 import { excerptOf } from "./excerpt";
@@ -29,6 +29,7 @@ export const Markdown = memo(function Markdown({
   onCheck,
   collapsible = true,
   isNote = false,
+  language,
 }: {
   readonly source: string;
   /** The positions of the mentions in the text. */
@@ -38,11 +39,13 @@ export const Markdown = memo(function Markdown({
   readonly collapsible?: boolean | undefined;
   /** Whether the text is a shared note, which can have headings. */
   readonly isNote?: boolean | undefined;
+  /** The language of the text, if it is known. */
+  readonly language?: Language | undefined;
 }) {
   const t = useT();
   const excerpt = useMemo(() => excerptOf(source), [source]);
   const [whole, setWhole] = useState(expanded.has(source));
-  const text = { whole: source, mentions, onCheck, isNote };
+  const text = { whole: source, mentions, onCheck, isNote, language };
   if (excerpt === undefined || !collapsible) {
     return <Text {...text} shown={source} />;
   }
@@ -78,12 +81,14 @@ function Text({
   mentions,
   onCheck,
   isNote,
+  language,
 }: {
   readonly whole: string;
   readonly shown: string;
   readonly mentions: readonly Mention[];
   readonly onCheck: OnCheck;
   readonly isNote: boolean;
+  readonly language: Language | undefined;
 }) {
   const keywords = use(KeywordContext);
   const reader = useParser();
@@ -100,9 +105,11 @@ function Text({
           sources.set(element, { whole, shown, isNote });
         }
       }}
-      dir={textDirection(shown)}
+      dir={language ? directionOf(language) : textDirection(shown)}
       // Font selection and line breaking depend on this, also on English pages.
-      lang={/[\p{sc=Hira}\p{sc=Kana}]/u.test(shown) ? "ja" : undefined}
+      lang={language ?? (/[\p{sc=Hira}\p{sc=Kana}]/u.test(shown) ? "ja" : undefined)}
+      // The lines of a translation follow its language, also if they start with a foreign name.
+      className={language && "[&_.typed]:[unicode-bidi:isolate]"}
       data-typed
     >
       <ChecklistContext value={onCheck && { source: whole, onCheck }}>

@@ -23,10 +23,12 @@ import {
   useState,
 } from "react";
 import { createPortal } from "react-dom";
+import { useStore } from "zustand";
 import { useChat, useIsBlocked } from "../../chat/context";
 import { useServerList } from "../../chat/store/serverList";
 import { startEdit, useEditing } from "../drafts/editing";
 import { EmojiGlyph } from "../emoji/EmojiGlyph";
+import { translationsOf } from "../translations/translations";
 import { avoidControls } from "./avoidControls";
 import { MessageDialogs } from "./dialogs/MessageDialogs";
 import { toolbarReactions, useFrequentReactions } from "./frequentReactions";
@@ -144,6 +146,7 @@ function Toolbar({
   const frequent = toolbarReactions(useFrequentReactions());
   useServerList(chat.saved.list, (messages) => messages); // The available actions depend on the saved list.
   useIsBlocked(message.userId); // They also depend on the blocked users.
+  useStore(translationsOf(chat)); // And on the translations.
   const actions = messageActions(chat, useNavigation(), message, room, rootSeq);
   return (
     <div

@@ -5,12 +5,12 @@ export type ActionGroups = readonly (readonly MessageAction[])[];
 
 /** The toolbar beside the menu has the reactions and the button for the thread. */
 export const MENU: Names = [
-  ["quote", "edit", "forward"],
+  ["quote", "edit", "forward", "translate"],
   ["request", "remind", "save", "pin"],
   ["markUnread", "copyLink"],
 ];
 export const SHEET: Names = [
-  ["quote", "thread", "edit"],
+  ["quote", "thread", "edit", "translate"],
   ["request", "remind", "save", "pin"],
   ["copy", "markUnread"],
 ];

@@ -1,7 +1,7 @@
 import { isDirectMessage, isInRoom, type Message, type Room } from "@kodama/client";
 import { copyToClipboard } from "@kodama/ui";
 import { host, type Navigation } from "@kodama/ui/browser";
-import { currentTranslator } from "@kodama/ui/i18n";
+import { currentTranslator, useLanguage } from "@kodama/ui/i18n";
 import {
   AlarmClock,
   BellOff,
@@ -12,6 +12,7 @@ import {
   Eye,
   Flag,
   Forward,
+  Languages,
   Link,
   ListTodo,
   Lock,
@@ -34,6 +35,14 @@ import { draftKeyOf } from "../drafts/draftKey";
 import { startEdit } from "../drafts/editing";
 import { draftsOf } from "../drafts/plugin";
 import { showReportDialog, toggleBlock } from "../moderation/actions";
+import {
+  canTranslateIn,
+  isTranslatable,
+  shownTranslation,
+  translateMessage,
+  translateRoom,
+  translationsOf,
+} from "../translations/translations";
 import { type MessageDialog, showMessageDialog } from "./dialogs/openDialog";
 import { deleteMessage, markUnread, pin } from "./messageChanges";
 import { canEdit, canPost, isWritable, managesAsMember } from "./permissions";
@@ -51,6 +60,8 @@ export interface MessageAction {
     | "copy"
     | "copyLink"
     | "pin"
+    | "translate"
+    | "translateRoom"
     | MessageDialog
     | "markUnread"
     | "report"
@@ -69,6 +80,10 @@ export interface MessageAction {
     | "message.pin"
     | "message.unpin"
     | "forward.action"
+    | "translation.translate"
+    | "translation.showOriginal"
+    | "translation.start"
+    | "translation.stop"
     | "reminder.open"
     | "request.make.task"
     | "readers.open"
@@ -235,6 +250,7 @@ export function messageActions(
         icon: <UsersRound size={17} aria-hidden="true" />,
         run: () => showMessageDialog("reactors", message),
       },
+    ...translationActions(chat, message),
     room.roomType !== "direct" && {
       name: "readers",
       label: "readers.open",
@@ -283,6 +299,32 @@ export function messageActions(
     .filter(({ name }) =>
       name === "delete" ? !room.archived : isWritable(chat, room) || !WRITE_ACTIONS.includes(name),
     );
+}
+
+/** The room's action is here too, because an embedded conversation has no room menu. */
+function translationActions(chat: Chat, message: Message): readonly (MessageAction | false)[] {
+  const { roomId } = message;
+  if (!canTranslateIn(chat, roomId)) {
+    return [];
+  }
+  const state = translationsOf(chat).getState();
+  const isShown = shownTranslation(state, message, useLanguage.getState().language) !== undefined;
+  const isRoomOn = state.rooms.has(roomId);
+  const icon = <Languages size={17} aria-hidden="true" />;
+  return [
+    isTranslatable(chat, message) && {
+      name: "translate",
+      label: isShown ? "translation.showOriginal" : "translation.translate",
+      icon,
+      run: () => translateMessage(chat, message, !isShown),
+    },
+    {
+      name: "translateRoom",
+      label: isRoomOn ? "translation.stop" : "translation.start",
+      icon,
+      run: () => translateRoom(chat, roomId, !isRoomOn),
+    },
+  ];
 }
 
 /** Whether a message has no special kind yet, so that it can get one. */

@@ -1,5 +1,6 @@
 import type { Mention } from "@kodama/client";
 import { cx } from "@kodama/ui";
+import type { Language } from "@kodama/ui/i18n";
 import { useMentionedUsers } from "../../content/useMentionedUsers";
 import { Markdown } from "../../markdown/Markdown";
 import { useParser } from "../../markdown/parse";
@@ -13,6 +14,7 @@ export function MessageBody({
   onCheck,
   collapsible,
   isNote,
+  language,
   className,
 }: {
   readonly id: string;
@@ -22,6 +24,8 @@ export function MessageBody({
   readonly onCheck?: ((content: string) => void) | undefined;
   readonly collapsible?: boolean;
   readonly isNote?: boolean | undefined;
+  /** Set for a translation. */
+  readonly language?: Language | undefined;
   readonly className: string;
 }) {
   useMentionedUsers(mentions);
@@ -39,6 +43,7 @@ export function MessageBody({
         onCheck={onCheck}
         collapsible={collapsible}
         isNote={isNote}
+        language={language}
       />
     </div>
   );

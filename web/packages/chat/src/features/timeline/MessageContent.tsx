@@ -6,6 +6,7 @@ import { ExtensionsContext } from "../../chat/extensions";
 import { KeywordContext } from "../../markdown/TextRun";
 import { attachmentsHeight } from "../attachments/imageSize";
 import { useCanEditNote } from "../messages/permissions";
+import { useTranslation } from "../translations/translations";
 import { CustomMessage } from "./CustomMessage";
 import { MessageBody } from "./MessageBody";
 import type { BubbleRow } from "./rows";
@@ -34,6 +35,13 @@ export function MessageContent({
 }) {
   const { message, pending, content } = row.bubble;
   const mentions = useMentionRanges(message, isMention);
+  const translation = useTranslation(message);
+  const translatedMentions = useMentionRanges(translation, isMention);
+  const translated = translation?.content !== undefined && {
+    content: translation.content,
+    mentions: translatedMentions,
+    language: translation.language,
+  };
   // An upload that an image block displays is not listed again.
   const files = (message ?? pending)?.files?.filter(
     ({ fileId }) => !JSON.stringify(message?.blocks ?? []).includes(`"fileId":"${fileId}"`),
@@ -78,7 +86,7 @@ export function MessageContent({
     return (
       <Text row={row}>
         <Suspense fallback={<MessageBody {...body} />}>
-          <UnfinishedAnswer message={message} {...body} />
+          <UnfinishedAnswer message={message} {...body} {...translated} />
         </Suspense>
       </Text>
     );
@@ -86,11 +94,13 @@ export function MessageContent({
   const textSlot = hasText && (
     <MessageBody
       {...body}
+      {...translated}
       isNote={Boolean((message ?? pending)?.note)}
       // A stored note has a frame instead of a bubble.
       className={message?.note ? "leading-6" : body.className}
+      // Ticking an item saves the whole text, which must never be a translation.
       onCheck={
-        message && (canCheck || canEditNote)
+        message && !translated && (canCheck || canEditNote)
           ? (text) => void chat.attempt(() => chat.client.changes.edit(message, text))
           : undefined
       }
@@ -109,6 +119,15 @@ export function MessageContent({
           ) : message?.blocks ? (
             <Suspense fallback={textSlot}>
               <MessageBlocks message={message} {...body} />
+              {/* The controls must stay, so the translation of the fallback text follows them. */}
+              {translated && (
+                <MessageBody
+                  {...body}
+                  {...translated}
+                  id={`${id}-translation`}
+                  className={cx("mt-1", body.className)}
+                />
+              )}
             </Suspense>
           ) : (
             textSlot
@@ -117,7 +136,11 @@ export function MessageContent({
       </KeywordContext>
       {forwarded && (
         <Suspense>
-          <Forwarded id={hasText || files ? `${id}-forwarded` : id} forwarded={forwarded} />
+          <Forwarded
+            id={hasText || files ? `${id}-forwarded` : id}
+            forwarded={forwarded}
+            translation={translation}
+          />
         </Suspense>
       )}
       {files && (

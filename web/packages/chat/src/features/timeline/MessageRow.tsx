@@ -6,6 +6,7 @@ import { memo, type ReactNode, Suspense, use, useId, useState } from "react";
 import { useIsBlocked } from "../../chat/context";
 import { hasGroupMention } from "../../chat/store/mentions";
 import { useName } from "../../chat/store/names";
+import { useHasTranslationChoice } from "../translations/translations";
 import { opensProfile, ProfileButton } from "../users/ProfileButton";
 import { AccountBadge, StatusBadge } from "../users/UserBadges";
 import { deliveryOf } from "./bubble";
@@ -28,6 +29,7 @@ const DELIVERY_KEYS = {
 } as const;
 
 const Embeds = lazyComponent(() => import("./embeds/Embeds"));
+const TranslationLine = lazyComponent(() => import("../translations/TranslationLine"));
 
 export interface MessageRowProps {
   readonly row: BubbleRow;
@@ -262,6 +264,7 @@ function MessageContext({
 function Footer({ row, awaitsReply = false }: Pick<MessageRowProps, "row" | "awaitsReply">) {
   const slots = use(MessageSlotsContext);
   const { message } = row.bubble;
+  const hasTranslationChoice = useHasTranslationChoice(message);
   if (message === undefined) {
     return null;
   }
@@ -273,6 +276,11 @@ function Footer({ row, awaitsReply = false }: Pick<MessageRowProps, "row" | "awa
     message.content.includes(host.origin);
   return (
     <>
+      {hasTranslationChoice && (
+        <Suspense>
+          <TranslationLine message={message} />
+        </Suspense>
+      )}
       {hasEmbeds && (
         <Suspense>
           <Embeds message={message} />

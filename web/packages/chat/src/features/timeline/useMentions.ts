@@ -26,7 +26,7 @@ export function useIsMention(message: Message | undefined): boolean {
 
 /** Returns the ranges of a message's user and group mentions, for rendering. */
 export function useMentionRanges(
-  message: Message | undefined,
+  message: Pick<Message, "mentions" | "groupMentions"> | undefined,
   isMention: boolean,
 ): readonly Mention[] | undefined {
   const { mentions, groupMentions } = message ?? {};

@@ -7,6 +7,7 @@ import { useChatState, useIsBlocked } from "../../../chat/context";
 import { BlockText } from "../../../content/BlockText";
 import { forwardedText } from "../../../content/parts";
 import Attachments from "../../attachments/Attachments";
+import type { TranslationResult } from "../../translations/translations";
 import { CollapsedMessage } from "../CollapsedMessage";
 import { Attribution } from "./Attribution";
 
@@ -14,10 +15,12 @@ import { Attribution } from "./Attribution";
 export default function Forwarded({
   id,
   forwarded,
+  translation,
 }: {
   /** The element ID of the text. */
   readonly id: string;
   readonly forwarded: NonNullable<Message["forwarded"]>;
+  readonly translation?: TranslationResult | undefined;
 }) {
   const t = useT();
   const { files, userId, roomId, seq, timestamp } = forwarded;
@@ -50,7 +53,11 @@ export default function Forwarded({
         <div id={id}>
           {text && (
             <div data-prose className="text-body wrap-anywhere">
-              <BlockText text={text} />
+              {translation?.forwardedContent ? (
+                <BlockText text={translation.forwardedContent} language={translation.language} />
+              ) : (
+                <BlockText text={text} />
+              )}
             </div>
           )}
           {files && <Attachments files={files} />}

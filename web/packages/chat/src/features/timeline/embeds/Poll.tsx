@@ -11,6 +11,7 @@ import { parseInline } from "../../../markdown/parse";
 import type { Inline } from "../../../markdown/tree";
 import { showMessageDialog } from "../../messages/dialogs/openDialog";
 import { useReactorNames } from "../../messages/Reactions";
+import { useTranslation } from "../../translations/translations";
 import { useOptimisticChoice } from "./useOptimisticChoice";
 
 const NO_USERS: readonly string[] = [];
@@ -38,9 +39,11 @@ export function Poll({
       }),
     "poll.failed",
   );
+  const translation = useTranslation(message);
   const options = poll.options.map((option, i) => {
     const mine = chosen.includes(i);
-    return { ...option, mine, count: option.count + Number(mine) - Number(option.mine ?? false) };
+    const count = option.count + Number(mine) - Number(option.mine ?? false);
+    return { ...option, text: translation?.pollOptions?.[i] ?? option.text, mine, count };
   });
   const total = options.reduce((sum, { count }) => sum + count, 0);
   const toggle = (index: number) =>
@@ -63,6 +66,7 @@ export function Poll({
           key={index}
           option={option}
           poll={poll}
+          lang={translation?.pollOptions && translation.language}
           share={option.count / (total || 1)}
           onToggle={isReadOnly || poll.closed ? undefined : () => toggle(index)}
         />
@@ -86,11 +90,14 @@ export function Poll({
 function Option({
   option,
   poll,
+  lang,
   share,
   onToggle,
 }: {
   readonly option: PollOption;
   readonly poll: PollState;
+  /** Set for a translation. */
+  readonly lang: string | undefined;
   /** The option's share of all votes, from 0 to 1. */
   readonly share: number;
   /** Undefined if the user cannot vote. */
@@ -131,6 +138,7 @@ function Option({
         <span className="sr-only select-none">{t("poll.option", { text, count })}</span>
         <bdi
           aria-hidden="true"
+          lang={lang}
           dir={textDirection(option.text, text)}
           className="min-w-0 flex-1 wrap-anywhere"
         >

@@ -1,0 +1,2 @@
+export { translationsPlugin } from "./plugin";
+export { canTranslateIn, translateRoom, translationsOf } from "./translations";
