@@ -332,7 +332,10 @@ test("mentions, forwarded text and poll options follow the translation", async (
   const { startRoom } = show(
     [
       message(1, { content: "@ken さん", mentions: [{ from: 0, to: 4, userId: OTHER }] }),
-      message(2, { content: "転送", forwarded: { content: "転送", timestamp: message(1).timestamp } }),
+      message(2, {
+        content: "転送",
+        forwarded: { content: "転送", timestamp: message(1).timestamp },
+      }),
       message(3, { poll }),
     ],
     (seq) => ({
@@ -357,11 +360,17 @@ test("Copy text takes the original, and only the original's checklist can be tic
   vi.stubGlobal("navigator", { ...navigator, languages: ["en"], clipboard: { writeText } });
   const { run } = show([note], (seq) => ({ ...translated(seq), content: "- [ ] Milk" }));
   await run("translate", note);
-  expect(await screen.findByRole("checkbox", { name: "Milk" })).toHaveAttribute("aria-disabled", "true");
+  expect(await screen.findByRole("checkbox", { name: "Milk" })).toHaveAttribute(
+    "aria-disabled",
+    "true",
+  );
   await run("copy", note);
   expect(writeText).toHaveBeenCalledWith("- [ ] 牛乳");
   click("Show original");
-  expect(screen.getByRole("checkbox", { name: "牛乳" })).not.toHaveAttribute("aria-disabled", "true");
+  expect(screen.getByRole("checkbox", { name: "牛乳" })).not.toHaveAttribute(
+    "aria-disabled",
+    "true",
+  );
 });
 
 test("another interface language is requested, with its own direction", async () => {
