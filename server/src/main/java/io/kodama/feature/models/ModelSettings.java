@@ -96,7 +96,7 @@ public record ModelSettings(
   }
 
   /** Returns the speech model, if one is connected. */
-  Optional<ModelEndpoint> speech() {
+  public Optional<ModelEndpoint> speech() {
     return speechEndpoint.filter(endpoint -> !endpoint.name().isEmpty());
   }
 
