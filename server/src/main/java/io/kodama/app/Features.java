@@ -47,6 +47,7 @@ import io.kodama.feature.signin.SignInFeature;
 import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
 import io.kodama.feature.slack.SlackFeature;
 import io.kodama.feature.streams.StreamsFeature;
+import io.kodama.feature.summaries.SummariesFeature;
 import io.kodama.feature.threads.ThreadsFeature;
 import io.kodama.feature.translations.TranslationsFeature;
 import io.kodama.feature.usage.UsageFeature;
@@ -120,6 +121,7 @@ public final class Features {
     add(new SidebarFeature(core));
     add(new DraftsFeature(core));
     add(new TranslationsFeature(core, models));
+    add(new SummariesFeature(core, models));
     add(new ScheduledMessagesFeature(core));
     add(new EmojiFeature(core));
     add(new ComplianceFeature(core, attachments));
