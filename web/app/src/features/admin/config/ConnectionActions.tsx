@@ -1,4 +1,9 @@
-import type { ConfigValues, ConnectionReport, LdapTestResult, ModelTestResult } from "@kodama/client";
+import type {
+  ConfigValues,
+  ConnectionReport,
+  LdapTestResult,
+  ModelTestResult,
+} from "@kodama/client";
 import { Button } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
 import { ConfirmDialog } from "@kodama/ui/requests";

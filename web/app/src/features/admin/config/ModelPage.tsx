@@ -7,13 +7,23 @@ import { RemoveButton, TestButton } from "./ConnectionActions";
 /** The settings of the language model and the speech model. */
 export default function ModelPage() {
   const t = useT();
-  const { config } = useChat().client.api.admin;
+  const {
+    client: { api },
+    store,
+  } = useChat();
+  // If this fails, the next start of the app loads the models.
+  const reloadModels = () =>
+    api.getModel().then(
+      (model) => store.setState({ model }),
+      () => undefined,
+    );
   return (
     <ConfigForm
       label={t("section.model")}
+      onSaved={reloadModels}
       actionsSlot={
         <>
-          <TestButton test={(values) => config.testModel(values)} />
+          <TestButton test={(values) => api.admin.config.testModel(values)} />
           <RemoveButton
             address="model.url"
             label={t("config.model.remove")}

@@ -14,6 +14,7 @@ import { RoomSeriesButton } from "../../scheduled/RoomSeries";
 import type { RoomAction } from "../RoomActionDialog";
 import { AnnouncementSetting } from "./AnnouncementSetting";
 import { MembersManageSetting } from "./MembersManageSetting";
+import { ModelSetting } from "./ModelSetting";
 import { useRoomRights } from "./permissions";
 
 /** The settings that the user's role allows, with irreversible actions last. */
@@ -41,6 +42,7 @@ export function RoomSettings({
       {manages && edits && <AnnouncementSetting room={room} />}
       {manages && edits && <MembersManageSetting room={room} />}
       {manages && edits && <SlowModeSetting room={room} />}
+      {manages && <ModelSetting room={room} />}
       {owns && <MakePrivate room={room} />}
       <RoomRetention room={room} />
       {managesWebhooks && <IncomingWebhooks room={room} />}
