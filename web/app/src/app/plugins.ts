@@ -4,6 +4,7 @@ import { draftsPlugin } from "@kodama/chat/drafts";
 import { ephemeralPlugin } from "@kodama/chat/integrations";
 import { scheduledPlugin } from "@kodama/chat/scheduled";
 import { requestsPlugin } from "@kodama/chat/tasks";
+import { translationsPlugin } from "@kodama/chat/translations";
 import { clearStorage } from "@kodama/ui/browser";
 import { callsPlugin } from "../features/calls/store";
 import { inboxPlugin } from "../features/inbox/plugin";
@@ -23,6 +24,7 @@ export const PLUGINS: readonly ChatPlugin[] = [
   { start: (chat) => [applyLargeChannelDefault(chat)] },
   scheduledPlugin,
   requestsPlugin,
+  translationsPlugin,
   inboxPlugin,
   offlinePlugin,
   searchPlugin,

@@ -1,5 +1,6 @@
 import { isMuted, markRoomsRead } from "@kodama/chat";
 import type { Command, CommandContext } from "@kodama/chat/commands";
+import { canTranslateIn, translateRoom, translationsOf } from "@kodama/chat/translations";
 import { isGroupMessage, type Room, type RoomNotificationSettings } from "@kodama/client";
 import { copyToClipboard } from "@kodama/ui";
 import { pathOf } from "@kodama/ui/browser";
@@ -7,6 +8,7 @@ import {
   Bell,
   BellOff,
   CheckCheck,
+  Languages,
   Link2,
   ListFilter,
   LogOut,
@@ -52,6 +54,8 @@ const mayEdit = (context: RoomContext) => roomRights(context.room, isGuest(conte
 const mayMaintain = (context: RoomContext) => roomRights(context.room, isGuest(context)).maintains;
 const isFavorite = ({ chat, room }: RoomContext) =>
   layoutOf(chat).getState().favorites.includes(room.roomId);
+const isTranslated = ({ chat, room }: RoomContext) =>
+  translationsOf(chat).getState().rooms.has(room.roomId);
 
 const showAction = ({ room, showDialog }: RoomContext, kind: "leave" | "rename" | "topic") =>
   showDialog((close) => <RoomActionDialog room={room} change={{ kind }} onClose={close} />);
@@ -102,6 +106,22 @@ export const UNFAVORITE = roomCommand({
   Icon: StarOff,
   isAvailable: isFavorite,
   run: ({ chat, room }) => changeLayout(chat, setFavorite(room.roomId, false)),
+});
+
+export const TRANSLATE = roomCommand({
+  title: (t) => t("translation.start"),
+  Icon: Languages,
+  isAvailable: (context) =>
+    canTranslateIn(context.chat, context.room.roomId) && !isTranslated(context),
+  run: ({ chat, room }) => translateRoom(chat, room.roomId, true),
+});
+
+export const STOP_TRANSLATING = roomCommand({
+  title: (t) => t("translation.stop"),
+  Icon: Languages,
+  isAvailable: (context) =>
+    canTranslateIn(context.chat, context.room.roomId) && isTranslated(context),
+  run: ({ chat, room }) => translateRoom(chat, room.roomId, false),
 });
 
 export const COPY_LINK = roomCommand({
@@ -191,6 +211,8 @@ export const ROOM_COMMANDS: readonly Command[] = [
   MARK_READ,
   FAVORITE,
   UNFAVORITE,
+  TRANSLATE,
+  STOP_TRANSLATING,
   COPY_LINK,
   SHOW_DETAILS,
   RENAME,

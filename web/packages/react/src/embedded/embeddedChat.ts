@@ -2,6 +2,7 @@ import { Chat, type ChatPlugin } from "@kodama/chat";
 import { uploadsPlugin } from "@kodama/chat/attachments";
 import { draftsOf, draftsPlugin } from "@kodama/chat/drafts";
 import { ephemeralPlugin } from "@kodama/chat/integrations";
+import { translationsPlugin } from "@kodama/chat/translations";
 import type { Self, TokenSession } from "@kodama/client";
 import { clearStorage, readStorage, storageKeys, writeStorage } from "@kodama/ui/browser";
 
@@ -23,7 +24,13 @@ const tabStoragePlugin: ChatPlugin = {
   },
 };
 
-export const PLUGINS = [draftsPlugin, ephemeralPlugin, uploadsPlugin, tabStoragePlugin];
+export const PLUGINS = [
+  draftsPlugin,
+  ephemeralPlugin,
+  translationsPlugin,
+  uploadsPlugin,
+  tabStoragePlugin,
+];
 
 export function createChat(session: TokenSession): Chat {
   // Without `calls`, so that the server does not count on this page to ring.

@@ -1,5 +1,6 @@
 import { useRoomName } from "@kodama/chat";
 import { type Command, isAvailable, useCommandContext } from "@kodama/chat/commands";
+import { useRoomModel } from "@kodama/chat/model";
 import type { Room, RoomNotificationSettings } from "@kodama/client";
 import { MenuItem, MenuPopup, MenuSeparator, Submenu } from "@kodama/ui";
 import { deviceTimeZone, presetTime, useDates, useLanguage, useT } from "@kodama/ui/i18n";
@@ -16,6 +17,8 @@ import {
   MARK_READ,
   MUTED,
   SHOW_DETAILS,
+  STOP_TRANSLATING,
+  TRANSLATE,
   UNFAVORITE,
   UNMUTE,
 } from "../roomCommands";
@@ -41,6 +44,7 @@ export default function RoomMenu({
   const name = useRoomName(room);
   const control = useMemo(() => ({ current: anchor }), [anchor]);
   const { roomId } = room;
+  useRoomModel(roomId); // The translation commands depend on it.
   const refocus = () => requestAnimationFrame(() => refocusRow(roomId));
   const run = (action: () => Promise<unknown>) => void chat.attempt(action).then(refocus);
   const muteUntil = () =>
@@ -80,6 +84,8 @@ export default function RoomMenu({
         onNewSection={createSection}
       />
       <MenuSeparator />
+      <CommandItem command={TRANSLATE} room={room} />
+      <CommandItem command={STOP_TRANSLATING} room={room} />
       <CommandItem command={COPY_LINK} room={room} />
       <CommandItem command={SHOW_DETAILS} room={room} />
       {isAvailable(LEAVE, context) && <MenuSeparator />}
