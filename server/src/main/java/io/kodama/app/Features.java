@@ -49,6 +49,7 @@ import io.kodama.feature.slack.SlackFeature;
 import io.kodama.feature.streams.StreamsFeature;
 import io.kodama.feature.summaries.SummariesFeature;
 import io.kodama.feature.threads.ThreadsFeature;
+import io.kodama.feature.transcripts.TranscriptsFeature;
 import io.kodama.feature.translations.TranslationsFeature;
 import io.kodama.feature.usage.UsageFeature;
 import io.kodama.feature.users.UsersFeature;
@@ -126,6 +127,7 @@ public final class Features {
     add(new EmojiFeature(core));
     add(new ComplianceFeature(core, attachments));
     add(new ImportExportFeature(core, attachments));
+    add(new TranscriptsFeature(core, attachments, models));
     add(new SlackFeature(core, rooms, streams, attachments, integrations));
     add(new AdminFeature(core, users, signIn, rooms, email, integrations));
     add(new McpFeature(core));
