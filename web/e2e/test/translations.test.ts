@@ -59,7 +59,7 @@ const inputs = () => model.completions.map(({ input }) => input);
 
 async function translateRoom(page: Page, name: string): Promise<void> {
   await chooseFromMenu(page, name, "Translate this conversation");
-  await page.getByText("A model at 127.0.0.1 translates").waitFor();
+  await page.getByText("Translating with a model at 127.0.0.1").waitFor();
 }
 
 test("one message is translated with its mention, code and link, and an unfaithful answer is not shown", async () => {

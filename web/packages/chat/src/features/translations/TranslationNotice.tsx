@@ -58,7 +58,7 @@ export default function TranslationNotice({
         </div>
       )}
       {isOn && (
-        <p className="flex items-center gap-2 px-3 pt-1.5 text-xs wrap-anywhere text-ink-soft">
+        <p className="flex items-center gap-2 px-3 py-1.5 text-xs wrap-anywhere text-ink-soft">
           <Icon size={14} aria-hidden="true" className={cx("shrink-0", isBusy && "animate-spin")} />
           <Sentence text={t("translation.active", { host: isolateName(host) })} />
           <TextButton onClick={() => translateRoom(chat, roomId, false)}>
