@@ -3,6 +3,7 @@ import { cx, IconButton, lazyComponent } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
 import { Eye } from "lucide-react";
 import { Suspense, useState } from "react";
+import { isVoiceMessage } from "../../content/voiceMessage";
 import { FileAnchor } from "./FileAnchor";
 import { FileCard } from "./FileCard";
 import { FileImage } from "./FileImage";
@@ -21,6 +22,7 @@ import { useFileSource } from "./useFileSource";
 
 const ImageViewer = lazyComponent(() => import("./ImageViewer"));
 const TextPreview = lazyComponent(() => import("./TextPreview"));
+const Transcript = lazyComponent(() => import("./Transcript"));
 
 const FRAME = "max-w-full overflow-hidden rounded-lg border border-line";
 
@@ -28,7 +30,14 @@ const FRAME = "max-w-full overflow-hidden rounded-lg border border-line";
  * The files of a message: images, players, the first page of a PDF, and a card for every other file.
  * Several images form a grid of squares.
  */
-export default function Attachments({ files }: { readonly files: readonly Attachment[] }) {
+export default function Attachments({
+  files,
+  roomId,
+}: {
+  readonly files: readonly Attachment[];
+  /** The room of the message, once it is stored. */
+  readonly roomId?: string | undefined;
+}) {
   const [shown, setShown] = useState<Attachment | null>(null);
   const tiles = files.filter(isTile);
   const isGallery = tiles.length > 1;
@@ -62,6 +71,11 @@ export default function Attachments({ files }: { readonly files: readonly Attach
                 <TextCard file={file} />
               ) : (
                 <FileCard file={file} />
+              )}
+              {roomId && isVoiceMessage(file) && (
+                <Suspense>
+                  <Transcript fileId={file.fileId} roomId={roomId} />
+                </Suspense>
               )}
             </li>
           ),

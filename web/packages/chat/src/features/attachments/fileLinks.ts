@@ -24,6 +24,7 @@ export interface FileLink {
   readonly url?: string;
   /** When `url` was requested, by the wall clock and by the monotonic clock. */
   readonly requestedAt?: readonly [number, number];
+  readonly hasTranscript?: boolean | undefined;
 }
 
 const LOADING: FileLink = { status: "loading" };
@@ -146,15 +147,20 @@ export class FileLinks {
     const { api } = this.#chat.client;
     const requestedAt = [Date.now(), performance.now()] as const;
     try {
-      const urls = new Map(
-        (await api.files.links(fileIds, { preview: true })).map((link) => [link.fileId, link.url]),
+      const links = new Map(
+        (await api.files.links(fileIds, { preview: true })).map((link) => [link.fileId, link]),
       );
       this.#failures = 0;
       return (fileId) => {
-        const url = urls.get(fileId);
+        const { url, hasTranscript } = links.get(fileId) ?? {};
         return url === undefined
           ? { status: "deleted" }
-          : { status: "ready", url: url.startsWith("/") ? api.baseUrl + url : url, requestedAt };
+          : {
+              status: "ready",
+              url: url.startsWith("/") ? api.baseUrl + url : url,
+              requestedAt,
+              hasTranscript,
+            };
       };
     } catch (error) {
       const backoffMs = Math.min(MAX_RETRY_MS, FIRST_RETRY_MS * 2 ** this.#failures++);
