@@ -37,7 +37,7 @@ const FEATURES: Dependencies = {
     "users",
   ],
   agents: ["attachments"],
-  attachments: ["drafts", "voice"],
+  attachments: ["drafts", "model", "voice"],
   blocks: ["attachments", "channels", "integrations"],
   calls: ["messages", "notifications"],
   channels: [],

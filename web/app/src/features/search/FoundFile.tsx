@@ -1,3 +1,4 @@
+import { isVoiceMessage } from "@kodama/chat/content";
 import type { Attachment, FileMatch } from "@kodama/client";
 import { plainName } from "@kodama/ui";
 import { useFormatSize, useT } from "@kodama/ui/i18n";
@@ -29,6 +30,7 @@ export function FoundFile({
         <span className="flex gap-2 text-xs text-ink-soft">
           <span>{size(file.size)}</span>
           {match?.page !== undefined && <span>{t(unit, { page: match.page })}</span>}
+          {match && isVoiceMessage(file) && <span>{t("transcript.label")}</span>}
         </span>
         {match && (
           <span dir="auto" className="line-clamp-3 w-full text-fine wrap-anywhere">

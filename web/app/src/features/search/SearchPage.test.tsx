@@ -78,6 +78,14 @@ test("shows the excerpt and the page of a match in a file, as plain text", async
   expect(textsOf(hit.querySelectorAll("mark"))).toEqual(["Invoice", "invoices", "invoice"]);
 });
 
+test("labels the excerpt of a voice message as a model's transcript", async () => {
+  const voice = { ...PDF, name: "voice-message-1.m4a", contentType: "audio/mp4", durationMs: 900 };
+  const hit = { ...message(5, { files: [voice, SLIDES] }), fileMatches: FILE_MATCHES };
+  await show("q=invoice", { messages: [], closeMatches: [hit] });
+
+  expect(screen.getAllByText("Transcript made by a model")).toHaveLength(1);
+});
+
 test("the Files tab lists the files that match by text or name, and filters them by type", async () => {
   const search = await show("q=invoice&tab=files&sort=best", IN_FILES);
   const names = () => textsOf(document.querySelectorAll("[data-row] bdi[dir=ltr]"));

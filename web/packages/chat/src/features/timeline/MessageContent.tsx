@@ -139,6 +139,7 @@ export function MessageContent({
           <Forwarded
             id={hasText || files ? `${id}-forwarded` : id}
             forwarded={forwarded}
+            inRoomId={message?.roomId}
             translation={translation}
           />
         </Suspense>
@@ -146,7 +147,7 @@ export function MessageContent({
       {files && (
         <div id={hasText ? undefined : id}>
           <Suspense fallback={<div style={{ height: attachmentsHeight(files) }} />}>
-            <Attachments files={files} />
+            <Attachments files={files} roomId={message?.roomId} />
           </Suspense>
         </div>
       )}

@@ -15,11 +15,14 @@ import { Attribution } from "./Attribution";
 export default function Forwarded({
   id,
   forwarded,
+  inRoomId,
   translation,
 }: {
   /** The element ID of the text. */
   readonly id: string;
   readonly forwarded: NonNullable<Message["forwarded"]>;
+  /** The room of the forward, which has its own copies of the files. */
+  readonly inRoomId?: string | undefined;
   readonly translation?: TranslationResult | undefined;
 }) {
   const t = useT();
@@ -60,7 +63,7 @@ export default function Forwarded({
               )}
             </div>
           )}
-          {files && <Attachments files={files} />}
+          {files && <Attachments files={files} roomId={inRoomId} />}
         </div>
       )}
     </blockquote>
