@@ -4445,6 +4445,7 @@ paths:
         With `close=true`, the response also has `close_matches`. They cover word forms, typos, spelling variants, questions in which
         only some words match, and words that are spread over a thread's first message and a reply. They also cover the first 262,144
         characters of PDF, Office, RTF, OpenDocument, email, HTML, CSV and text files. Filters, quotes and exclusions stay strict.
+        A user's name in the query favors that user's messages, and a reply can match by the words of the question before it.
 
         A message is searchable within two seconds of being acknowledged, unless the response has `incomplete: true`. Deleted messages
         are never returned.
@@ -4468,7 +4469,7 @@ paths:
           schema: {type: boolean, default: false}
         - name: close
           in: query
-          description: Also returns `close_matches` and `threads`. A server before 0.5.0 ignores this parameter.
+          description: Also returns `close_matches`, `threads` and `context`. A server before 0.5.0 ignores this parameter.
           schema: {type: boolean, default: false}
       responses:
         "200":
@@ -12596,6 +12597,10 @@ components:
           description: The attached files whose text matches. Only in `close_matches`.
           type: array
           items: {$ref: "#/components/schemas/FileMatch"}
+        context_seq:
+          description: The message in `context` without which this one would not match, such as the question that it answers. Only in `close_matches`.
+          type: integer
+          format: int64
     FileMatch:
       type: object
       description: A match in the text of an attached file.
@@ -12886,6 +12891,13 @@ components:
             they match. A deleted or expired first message is omitted.
           type: array
           maxItems: 250
+          items: {$ref: "#/components/schemas/FoundMessage"}
+        context:
+          description: |
+            The messages that a `context_seq` in `close_matches` refers to, with their `matches`. Each is in the room of that match, and need
+            not pass the query's filters. Absent if there are none.
+          type: array
+          maxItems: 50
           items: {$ref: "#/components/schemas/FoundMessage"}
     Draft:
       type: object

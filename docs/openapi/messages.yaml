@@ -712,6 +712,10 @@ components:
           description: The attached files whose text matches. Only in `close_matches`.
           type: array
           items: {$ref: "#/components/schemas/FileMatch"}
+        context_seq:
+          description: The message in `context` without which this one would not match, such as the question that it answers. Only in `close_matches`.
+          type: integer
+          format: int64
     FileMatch:
       type: object
       description: A match in the text of an attached file.

@@ -3004,6 +3004,11 @@ export interface SearchResult extends Message {
   readonly matches?: readonly MatchRange[];
   /** The attached files whose text matches. Only in `closeMatches`. */
   readonly fileMatches?: readonly FileMatch[];
+  /**
+   * The message in `context` without which this one would not match, such as the question that
+   * it answers. Only in `closeMatches`.
+   */
+  readonly contextSeq?: number;
 }
 
 export interface SearchResultPage {
@@ -3032,6 +3037,11 @@ export interface SearchResultPage {
    * `closeMatches`, with `matches` if they match. A deleted or expired first message is omitted.
    */
   readonly threads?: readonly SearchResult[];
+  /**
+   * The messages that a `contextSeq` in `closeMatches` refers to, with their `matches`. Each is
+   * in the room of that match, and need not pass the query's filters. Absent if there are none.
+   */
+  readonly context?: readonly SearchResult[];
 }
 
 /** The caller's own account. */

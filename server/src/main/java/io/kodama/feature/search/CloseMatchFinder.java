@@ -10,6 +10,7 @@ import io.kodama.feature.search.index.CloseHits.CloseHit;
 import io.kodama.model.Message;
 import io.kodama.platform.db.ReadBudget;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,17 +30,35 @@ record CloseMatchFinder(ResultLoader loader, FileTextSource files, CloseMatchVer
     candidates.forEach(hit -> hits.put(hit.position(), hit));
     Function<Message, CloseHit> hitOf =
         message -> Objects.requireNonNull(hits.get(MessagePosition.of(message)));
-    List<Message> messages = load(List.copyOf(hits.keySet()));
+    Map<MessagePosition, Message> loaded = new HashMap<>();
+    load(candidates.stream().flatMap(CloseMatchFinder::positionsOf).distinct().toList())
+        .forEach(message -> loaded.put(MessagePosition.of(message), message));
+    List<Message> messages =
+        hits.keySet().stream().map(loaded::get).filter(Objects::nonNull).toList();
     List<PassageKey> keys =
         messages.stream()
             .flatMap(
                 message -> CloseMatchVerifier.passagesOf(hitOf.apply(message), message).stream())
             .toList();
     Map<PassageKey, PassageText> passages = files.readPassages(keys);
-    return messages.stream()
-        .flatMap(message -> verifier.verify(hitOf.apply(message), message, passages).stream())
-        .limit(limit)
-        .toList();
+    List<CloseMatch> matches = new ArrayList<>();
+    List<CloseMatch> overrated = new ArrayList<>();
+    for (Message message : messages) {
+      CloseHit hit = hitOf.apply(message);
+      MessagePosition position = hit.contextPosition();
+      Message neighbor = position == null ? null : loaded.get(position);
+      CloseMatch context = neighbor == null ? null : verifier.verifyContext(neighbor);
+      verifier
+          .verify(hit, message, context, passages)
+          .ifPresent(position != null && context == null ? overrated::add : matches::add);
+    }
+    // The index ranked these by a neighbor that has since been deleted or edited.
+    matches.addAll(overrated);
+    return matches.stream().limit(limit).toList();
+  }
+
+  private static Stream<MessagePosition> positionsOf(CloseHit hit) {
+    return Stream.concat(Stream.ofNullable(hit.contextPosition()), Stream.of(hit.position()));
   }
 
   /** Returns the first messages of the threads of the replies among some results. */
@@ -54,7 +73,7 @@ record CloseMatchFinder(ResultLoader loader, FileTextSource files, CloseMatchVer
             .toList();
     return load(roots).stream()
         .filter(root -> !root.isDeleted())
-        .map(root -> new CloseMatch(root, verifier.highlight(root.content()), List.of()))
+        .map(root -> new CloseMatch(root, verifier.highlight(root.content())))
         .toList();
   }
 

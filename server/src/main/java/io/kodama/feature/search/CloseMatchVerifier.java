@@ -4,6 +4,7 @@ import io.kodama.feature.search.FileTextSource.PassageKey;
 import io.kodama.feature.search.FileTextSource.PassageText;
 import io.kodama.feature.search.SearchFilterResolver.Interpretation;
 import io.kodama.feature.search.index.CloseHits.CloseHit;
+import io.kodama.feature.search.index.CloseHits.Context;
 import io.kodama.feature.search.index.Highlights;
 import io.kodama.feature.search.index.Phrase;
 import io.kodama.feature.search.index.Phrase.SearchableText;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,10 +31,20 @@ import org.jspecify.annotations.Nullable;
  */
 record CloseMatchVerifier(Interpretation query, List<Interpretation> exact, Highlights highlights) {
 
+  /** A question mark outside a URL, or a question particle at the end of a sentence. */
+  private static final Pattern QUESTION = Pattern.compile("\\?(?![\\w&=%])|[？؟]|[か吗嗎呢](。|\\s|$)");
+
   /**
    * @param matches the ranges in the message's content, in ascending order
+   * @param context the nearby message without which this one would not match, if any
    */
-  record CloseMatch(Message message, List<Span> matches, List<FileMatch> files) {}
+  record CloseMatch(
+      Message message, List<Span> matches, List<FileMatch> files, @Nullable CloseMatch context) {
+
+    CloseMatch(Message message, List<Span> matches) {
+      this(message, matches, List.of(), null);
+    }
+  }
 
   record FileMatch(FileId file, Excerpt excerpt, @Nullable Integer page) {}
 
@@ -45,7 +57,24 @@ record CloseMatchVerifier(Interpretation query, List<Interpretation> exact, High
         .toList();
   }
 
-  Optional<CloseMatch> verify(CloseHit hit, Message message, Map<PassageKey, PassageText> texts) {
+  /** Returns null unless a hit's neighbor still has a word of the query, and no excluded one. */
+  @Nullable CloseMatch verifyContext(Message neighbor) {
+    List<Span> spans = highlight(neighbor.content());
+    return !neighbor.isDeleted()
+            && !new ExactMatcher(neighbor).isExcludedBy(query)
+            && (!spans.isEmpty() || matchesSecondaryText(neighbor))
+        ? new CloseMatch(neighbor, spans)
+        : null;
+  }
+
+  /**
+   * @param context the result of {@link #verifyContext}, or null if there is no such message
+   */
+  Optional<CloseMatch> verify(
+      CloseHit hit,
+      Message message,
+      @Nullable CloseMatch context,
+      Map<PassageKey, PassageText> texts) {
     ExactMatcher matcher = new ExactMatcher(message);
     if (!hit.messageId().equals(message.messageId())
         || !matcher.isAllowedBy(query)
@@ -70,13 +99,29 @@ record CloseMatchVerifier(Interpretation query, List<Interpretation> exact, High
       return Optional.empty();
     }
     List<Span> spans = highlight(message.content());
-    boolean hasMatch =
-        !spans.isEmpty()
-            || !files.isEmpty()
-            || SecondaryTexts.of(message).stream().anyMatch(text -> !highlight(text).isEmpty());
+    boolean hasMatch = !spans.isEmpty() || !files.isEmpty() || matchesSecondaryText(message);
+    Context nearby = hit.context();
+    boolean needsContext = nearby != null && (nearby.needed() || !hasMatch);
+    if (nearby != null && needsContext) {
+      hasMatch =
+          context != null
+              && ((hasMatch && !nearby.mustBeQuestion()) || answers(message, context.message()));
+    }
     return hasMatch && missing.isEmpty()
-        ? Optional.of(new CloseMatch(message, spans, List.copyOf(files.values())))
+        ? Optional.of(
+            new CloseMatch(
+                message, spans, List.copyOf(files.values()), needsContext ? context : null))
         : Optional.empty();
+  }
+
+  private static boolean answers(Message reply, Message question) {
+    return question.seq() < reply.seq()
+        && !question.userId().equals(reply.userId())
+        && QUESTION.matcher(question.content()).find();
+  }
+
+  private boolean matchesSecondaryText(Message message) {
+    return SecondaryTexts.of(message).stream().anyMatch(text -> !highlight(text).isEmpty());
   }
 
   /** Returns the matches in a text, in ascending order and without overlaps. */

@@ -37,7 +37,11 @@ final class ExactMatcher {
   boolean isAllowedBy(Interpretation interpretation) {
     return !message.isDeleted()
         && interpretation.selection().matchesFilters(message)
-        && interpretation.query().without().stream().noneMatch(this::containsAsTyped);
+        && !isExcludedBy(interpretation);
+  }
+
+  boolean isExcludedBy(Interpretation interpretation) {
+    return interpretation.query().without().stream().anyMatch(this::containsAsTyped);
   }
 
   private boolean containsAsTyped(Phrase phrase) {

@@ -7,6 +7,7 @@ import io.kodama.core.store.Range;
 import io.kodama.core.store.changes.ChangedRooms;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.feature.search.PreviewChannels.Channel;
+import io.kodama.feature.search.index.QueryNames.Lookup;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -19,6 +20,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,7 @@ public final class PostgresSearchStore implements SearchStore {
   private static final Sql FIND_CONFIRMATION = Sql.of("find_rebuild_confirmation");
   private static final Sql LIST_SEARCHABLE_ROOMS = Sql.of("list_searchable_rooms");
   private static final Sql FIND_USERS_BY_NAME = Sql.of("find_users_by_name");
+  private static final Sql FIND_USERS_BY_NAME_WORDS = Sql.of("find_users_by_name_words");
   private static final Sql FILTER_READABLE_ROOMS = Sql.of("filter_readable_rooms");
   private static final Sql LIST_PINNED = Sql.of("list_pinned");
   private static final Sql LIST_SAVED = Sql.of("list_saved");
@@ -222,6 +225,31 @@ public final class PostgresSearchStore implements SearchStore {
     found.stream()
         .filter(one -> one.isExact() || !hasExactMatch)
         .forEach(one -> users.add(one.user()));
+    return users;
+  }
+
+  @Override
+  public Map<Lookup, Set<UserId>> findUsersByNameWords(UserId viewer, Set<Lookup> lookups) {
+    Map<String, List<NameMatch>> found =
+        database
+            .read(FIND_USERS_BY_NAME_WORDS)
+            .setTexts("words", lookups.stream().map(Lookup::text).distinct().toList(), word -> word)
+            .setTexts("parts", lookups.stream().filter(Lookup::canBePart).toList(), Lookup::text)
+            .set("viewer", viewer)
+            .groupBy(
+                row -> row.getString(1),
+                row -> new NameMatch(new UserId(row.getLong(2)), row.getBoolean(3)));
+    Map<Lookup, Set<UserId>> users = new HashMap<>();
+    for (Lookup lookup : lookups) {
+      List<NameMatch> matches = found.getOrDefault(lookup.text(), List.of());
+      boolean allowsParts = lookup.canBePart() && matches.stream().noneMatch(NameMatch::isExact);
+      users.put(
+          lookup,
+          matches.stream()
+              .filter(match -> match.isExact() || allowsParts)
+              .map(NameMatch::user)
+              .collect(Collectors.toSet()));
+    }
     return users;
   }
 

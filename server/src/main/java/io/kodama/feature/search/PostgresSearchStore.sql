@@ -62,6 +62,15 @@ SELECT user_id, strpos(search_key, E'\n' || :name || E'\n') > 0 OR username_key 
 FROM users u WHERE name_parts(search_key) @> name_parts(:name) AND strpos(search_key, :name) > 0
   AND ({user_visible} OR {user_is_author}) LIMIT 1000
 
+-- name: find_users_by_name_words
+-- Also returns whether each word is a whole word of the name. One of :parts can also start a word or, from two characters, end one.
+SELECT word, found.* FROM unnest(:words::text[]) word, LATERAL (
+  SELECT user_id, strpos(names, ' ' || word || ' ') > 0 FROM users u, translate(search_key, E'\n', ' ') names
+  WHERE name_parts(search_key) @> name_parts(word) AND strpos(search_key, word) > 0 AND NOT is_bot
+    AND (strpos(names, ' ' || word || ' ') > 0
+      OR word = ANY (:parts) AND (strpos(names, ' ' || word) > 0 OR length(word) > 1 AND strpos(names, word || ' ') > 0))
+    AND ({user_visible} OR {user_is_author}) LIMIT 1000) found
+
 -- name: list_pinned
 SELECT room_id, seq FROM message_changes WHERE room_id = ANY (:room_ids) AND pinned_at IS NOT NULL ORDER BY pinned_at DESC LIMIT :limit
 

@@ -59,13 +59,15 @@ record SearchRoutes(
       List<SearchHit> messages,
       @Nullable List<SearchHit> closeMatches,
       @Nullable List<SearchHit> threads,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SearchHit> context,
       @Nullable String nextCursor,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean incomplete) {}
 
   record SearchHit(
       @JsonUnwrapped Message message,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<List<Integer>> matches,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FileHit> fileMatches) {}
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FileHit> fileMatches,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long contextSeq) {}
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record FileHit(
@@ -97,7 +99,12 @@ record SearchRoutes(
         Page page = scope.search(request.userId(), query, order, cursor, limit);
         return ApiResponse.ok(
             new SearchResponse(
-                toHits(request, page), null, null, page.nextCursor(), !page.isComplete()));
+                toHits(request, page),
+                null,
+                null,
+                List.of(),
+                page.nextCursor(),
+                !page.isComplete()));
       }
       boolean isFirst = cursor == null;
       ClosePage page = scope.searchClose(request.userId(), query, order, cursor, isFirst, limit);
@@ -106,6 +113,7 @@ record SearchRoutes(
               toHits(request, page.exact()),
               toHits(request, page.close()),
               toHits(request, page.threads()),
+              toHits(request, page.context()),
               page.exact().nextCursor(),
               !page.isComplete()));
     } catch (IOException e) {
@@ -118,7 +126,7 @@ record SearchRoutes(
     return toHits(
         request,
         page.found().stream()
-            .map(found -> new CloseMatch(found.message(), found.matches(), List.of()))
+            .map(found -> new CloseMatch(found.message(), found.matches()))
             .toList());
   }
 
@@ -127,9 +135,13 @@ record SearchRoutes(
     List<SearchHit> hits = new ArrayList<>();
     for (Message message : changes.withOwnReactions(request.viewer(), messages)) {
       CloseMatch match = found.get(hits.size());
+      CloseMatch context = match.context();
       hits.add(
           new SearchHit(
-              message, ranges(match.matches()), match.files().stream().map(FileHit::of).toList()));
+              message,
+              ranges(match.matches()),
+              match.files().stream().map(FileHit::of).toList(),
+              context == null ? null : context.message().seq()));
     }
     return hits;
   }

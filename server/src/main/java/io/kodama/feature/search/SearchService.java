@@ -4,10 +4,12 @@ import io.kodama.core.protocol.MessagePageLimit;
 import io.kodama.core.store.MessageSize;
 import io.kodama.feature.search.CloseMatchVerifier.CloseMatch;
 import io.kodama.feature.search.SearchFilterResolver.Interpretation;
+import io.kodama.feature.search.index.AuthorName;
 import io.kodama.feature.search.index.CloseHits;
 import io.kodama.feature.search.index.HitQuery;
 import io.kodama.feature.search.index.HitReply;
 import io.kodama.feature.search.index.HitSource;
+import io.kodama.feature.search.index.QueryNames;
 import io.kodama.feature.search.index.SearchIndex.Criteria;
 import io.kodama.feature.search.index.SearchIndex.Hit;
 import io.kodama.feature.search.index.SearchQuery;
@@ -82,7 +84,16 @@ public record SearchService(SearchStore store, Indexes indexes) {
    * @param threads the first messages of the threads of the replies in both lists
    */
   record ClosePage(
-      Page exact, List<CloseMatch> close, List<CloseMatch> threads, boolean isComplete) {}
+      Page exact, List<CloseMatch> close, List<CloseMatch> threads, boolean isComplete) {
+
+    /** Returns the nearby messages that the close matches depend on. */
+    List<CloseMatch> context() {
+      return close.stream()
+          .flatMap(match -> Stream.ofNullable(match.context()))
+          .distinct()
+          .toList();
+    }
+  }
 
   /**
    * Returns one page of results, of at most {@link MessagePageLimit#MAX_BYTES}.
@@ -125,7 +136,7 @@ public record SearchService(SearchStore store, Indexes indexes) {
     int wanted = Math.min(limit, MAX_CLOSE_MATCHES);
     HitReply reply =
         isFirst && canMatchClosely(query, parsed)
-            ? findCloseCandidates(index, parsed, exact, wanted)
+            ? findCloseCandidates(reader, index, parsed, exact, wanted)
             : new HitReply(List.of(), true, CloseHits.NONE);
     CloseHits candidates = Objects.requireNonNullElse(reply.close(), CloseHits.NONE);
     var verifier = new CloseMatchVerifier(parsed, interpretations, candidates.highlights());
@@ -142,15 +153,23 @@ public record SearchService(SearchStore store, Indexes indexes) {
   }
 
   private HitReply findCloseCandidates(
-      HitSource index, Interpretation parsed, Page exact, int wanted) throws IOException {
+      UserId reader, HitSource index, Interpretation parsed, Page exact, int wanted)
+      throws IOException {
     boolean filesOnly = exact.nextCursor() != null && exact.found().size() >= ENOUGH_MATCHES;
     Set<MessageId> known =
         exact.found().stream()
             .map(found -> found.message().messageId())
             .collect(Collectors.toSet());
+    List<AuthorName> names =
+        filesOnly
+            ? List.of()
+            : QueryNames.find(
+                parsed.selection().phrases(), words -> store.findUsersByNameWords(reader, words));
     HitQuery close =
         HitQuery.close(
-            parsed.selection(), new HitQuery.Close(filesOnly, known), wanted + EXTRA_CANDIDATES);
+            parsed.selection(),
+            new HitQuery.Close(filesOnly, known, names),
+            wanted + EXTRA_CANDIDATES);
     return read(() -> index.find(close));
   }
 

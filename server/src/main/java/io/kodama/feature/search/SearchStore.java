@@ -4,12 +4,14 @@ import io.kodama.core.store.EpochChange;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.Range;
 import io.kodama.core.store.changes.ChangedRooms;
+import io.kodama.feature.search.index.QueryNames.Lookup;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.runtime.ChangeSignal;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +68,12 @@ public interface SearchStore {
    * Without a full match, "me" is the viewer.
    */
   Set<UserId> findUsersByName(UserId viewer, String name);
+
+  /**
+   * Returns the users, apart from bots, who have each text as a word of their username or display
+   * name. A text that is no user's whole word can match a part of one, if its lookup allows that.
+   */
+  Map<Lookup, Set<UserId>> findUsersByNameWords(UserId viewer, Set<Lookup> lookups);
 
   /** Returns the most recently pinned messages of some rooms. */
   Set<MessagePosition> listPinned(Collection<RoomId> rooms);

@@ -341,6 +341,21 @@ class CloseMatchesTest {
     }
   }
 
+  /** Beyond 1,000 rooms, and with most of the messages, the searched ones are found differently. */
+  @Test
+  void shouldSearchOnlyTheUsersRoomsHoweverManyTheyAre() throws IOException {
+    store.hiddenRooms.add(OTHER);
+    store.append(OTHER, "hidden invoice");
+    append("own invoice");
+    for (int rooms : List.of(0, 10, 1_001)) {
+      IntStream.range(0, rooms).forEach(i -> store.append(new RoomId(1_000 + i), "hello"));
+      store.append(OTHER, "unvoice");
+
+      // If the hidden "unvoice" counted, its first letter could not be a typo.
+      assertThat(found("unvoice")).as(rooms + " rooms").containsExactly("own «invoice»");
+    }
+  }
+
   @Test
   void shouldNotLetWordsOfOtherRoomsDisplaceAWordForm() throws IOException {
     append("The invoice was approved");

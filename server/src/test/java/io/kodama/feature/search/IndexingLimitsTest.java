@@ -271,7 +271,7 @@ class IndexingLimitsTest {
     for (HitQuery query :
         List.of(
             HitQuery.highestIds(List.of(criteria), new MessageId(Long.MAX_VALUE), 1),
-            HitQuery.close(criteria, new HitQuery.Close(false, Set.of()), 1))) {
+            HitQuery.close(criteria, new HitQuery.Close(false, Set.of(), List.of()), 1))) {
       assertThat(client.call(() -> Assertions.catchThrowable(() -> query.runOn(index, true))))
           .isInstanceOf(OverloadException.class);
     }

@@ -5,12 +5,14 @@ import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.Range;
 import io.kodama.core.store.changes.ChangedRooms;
 import io.kodama.core.store.changes.RoomState;
+import io.kodama.feature.search.index.QueryNames.Lookup;
 import io.kodama.model.Attachment;
 import io.kodama.model.FileId;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.Revision;
 import io.kodama.model.RoomId;
+import io.kodama.model.SearchFolding;
 import io.kodama.model.UserId;
 import io.kodama.platform.runtime.ChangeSignal;
 import java.time.Instant;
@@ -29,7 +31,7 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** An in-memory store in which one user writes and reads all messages. */
+/** An in-memory store in which one user reads all messages, and by default writes them. */
 final class MemorySearchStore implements SearchStore {
   static final UserId ANN = new UserId(7);
 
@@ -43,6 +45,7 @@ final class MemorySearchStore implements SearchStore {
 
   final MemoryFileTextSource fileTexts = new MemoryFileTextSource();
 
+  private final Map<String, UserId> users = new HashMap<>();
   private final Map<RoomId, Long> revs = new HashMap<>();
   private final ChangeSignal changes = new ChangeSignal();
 
@@ -56,7 +59,20 @@ final class MemorySearchStore implements SearchStore {
     append(room, text, Instant.EPOCH);
   }
 
-  synchronized void append(RoomId room, String text, Instant time) {
+  void append(RoomId room, String text, Instant time) {
+    append(room, ANN, text, time);
+  }
+
+  /** Appends a message of the user with a display name, who is created if necessary. */
+  void appendFrom(String name, RoomId room, String text) {
+    append(
+        room,
+        users.computeIfAbsent(name, _ -> new UserId(100L + users.size())),
+        text,
+        Instant.EPOCH);
+  }
+
+  private synchronized void append(RoomId room, UserId author, String text, Instant time) {
     TreeMap<Long, Message> roomMessages = rooms.computeIfAbsent(room, _ -> new TreeMap<>());
     long seq = roomMessages.isEmpty() ? 1 : roomMessages.lastKey() + 1;
     roomMessages.put(
@@ -65,7 +81,7 @@ final class MemorySearchStore implements SearchStore {
             room,
             seq,
             new MessageId(room.value() * 1000 + seq),
-            ANN,
+            author,
             UUID.randomUUID(),
             "text",
             text,
@@ -192,6 +208,18 @@ final class MemorySearchStore implements SearchStore {
   @Override
   public Set<UserId> findUsersByName(UserId viewer, String name) {
     return name.equals("ann") ? Set.of(ANN) : Set.of();
+  }
+
+  @Override
+  public Map<Lookup, Set<UserId>> findUsersByNameWords(UserId viewer, Set<Lookup> lookups) {
+    Map<Lookup, Set<UserId>> found = new HashMap<>();
+    users.forEach(
+        (name, user) ->
+            lookups.stream()
+                .filter(
+                    lookup -> List.of(SearchFolding.of(name).split(" ")).contains(lookup.text()))
+                .forEach(lookup -> found.computeIfAbsent(lookup, _ -> new HashSet<>()).add(user)));
+    return found;
   }
 
   @Override

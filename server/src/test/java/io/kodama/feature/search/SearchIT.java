@@ -11,6 +11,7 @@ import io.kodama.app.api.TestResponse;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.feature.attachments.TestFileTexts;
 import io.kodama.feature.search.FileTextSource.PassageKey;
+import io.kodama.feature.search.index.QueryNames.Lookup;
 import io.kodama.model.FileId;
 import io.kodama.model.RoomId;
 import io.kodama.platform.capacity.FairShare;
@@ -28,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
@@ -218,6 +220,51 @@ class SearchIT {
     bob.delete("/rooms/" + room + "/members/" + bob.id());
     assertThat(search(bob, "quarter invoices", "&close=true").body())
         .doesNotContain("invoice", "Quarterly");
+  }
+
+  @Test
+  void shouldReturnTheQuestionOfAnAnswerUntilItIsDeleted() {
+    long question = send(ann, room, "Where is the projector?");
+    send(bob, room, "In room 4");
+    awaitFound(ann, "room", "In room 4");
+
+    JsonNode page = search(ann, "projector", "&close=true").json();
+
+    assertThat(page.at("/close_matches/0/content").asText()).isEqualTo("In room 4");
+    assertThat(page.at("/close_matches/0/context_seq").asLong()).isEqualTo(question);
+    assertThat(page.at("/context/0/matches").toString()).isEqualTo("[[13,22]]");
+    ann.delete("/rooms/" + room + "/messages/" + question);
+    assertThat(search(ann, "projector", "&close=true").body())
+        .doesNotContain("room 4", "projector");
+  }
+
+  @Test
+  void shouldFavorTheAuthorThatAQueryNames() {
+    ann.patch("/users/me", Map.of("display_name", "鷹司花子 Zuleika"));
+    send(ann, room, "estimate 見積 one");
+    send(bob, room, "estimate 見積 two");
+    awaitFound(bob, "two", "estimate 見積 two");
+
+    for (String query :
+        List.of("Zuleika's estimate", ann.username() + " estimate", "鷹司さんが言っていた見積", "花子様の見積")) {
+      assertThat(closeMatches(bob, query).path(0).path("content").asText())
+          .as(query)
+          .endsWith("one");
+    }
+    assertThat(closeMatches(bob, "estimates").path(0).path("content").asText()).endsWith("two");
+  }
+
+  @Test
+  void shouldResolveANameOnlyToPeopleWhomTheReaderCanSee() {
+    ApiUser bot = api.createBot("read");
+    SearchStore store = api.searchService.store();
+    Lookup person = new Lookup(ann.username(), false);
+    Lookup program = new Lookup(bot.username(), false);
+
+    assertThat(store.findUsersByNameWords(bob.userId(), Set.of(person, program)))
+        .isEqualTo(Map.of(person, Set.of(ann.userId()), program, Set.of()));
+    assertThat(store.findUsersByNameWords(api.createGuest().userId(), Set.of(person)))
+        .isEqualTo(Map.of(person, Set.of()));
   }
 
   private String attach(String name, byte[] content) {

@@ -28,8 +28,12 @@ public record HitQuery(
    *
    * @param filesOnly whether a message needs a match in a file, and must not be an exact candidate
    * @param skipped the messages to omit otherwise
+   * @param names null in a query from a server of 0.5.0
    */
-  public record Close(boolean filesOnly, Set<MessageId> skipped) {}
+  public record Close(
+      boolean filesOnly,
+      Set<MessageId> skipped,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<AuthorName> names) {}
 
   public static HitQuery newest(List<Criteria> selections, TimeCursor before, int limit) {
     return new HitQuery(

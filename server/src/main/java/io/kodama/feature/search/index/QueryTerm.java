@@ -8,8 +8,17 @@ import java.util.Set;
  *
  * @param spellings the texts that count as this term, including its own
  * @param importance from 0 to 1. It is low for a term that looks like a function word.
+ * @param isName whether it belongs to the name of an author, and not to the query's subject
  */
-public record QueryTerm(Kind kind, String text, Set<String> spellings, float importance) {
+public record QueryTerm(
+    Kind kind, String text, Set<String> spellings, float importance, boolean isName) {
+
+  /** The importance of a word that is known to be a function word. */
+  static final float GRAMMAR = 0.05f;
+
+  public boolean isGrammar() {
+    return importance == GRAMMAR;
+  }
 
   /** The kinds of term. */
   public enum Kind {

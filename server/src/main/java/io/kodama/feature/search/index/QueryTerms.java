@@ -15,7 +15,7 @@ import java.util.Set;
 
 /**
  * Splits a query into the terms of a search for close matches. Messages have no known language, so
- * there are no stop words: short words and hiragana count less, because they are usually grammar.
+ * no word is dropped: short words, hiragana and English {@link FunctionWords} count less.
  */
 public final class QueryTerms {
 
@@ -27,6 +27,9 @@ public final class QueryTerms {
   /** By the number of letters. */
   private static final float[] WORD_IMPORTANCE = {0, 0.3f, 0.4f, 0.55f, 0.8f, 0.95f, 1};
 
+  /** The shortest word that does not look like a function word. */
+  private static final int SHORT_WORD_LENGTH = 4;
+
   private static final float CHARACTER_IMPORTANCE = 0.6f;
   private static final float GRAM_IMPORTANCE = 0.6f;
   private static final float HIRAGANA_IMPORTANCE = 0.15f;
@@ -35,6 +38,8 @@ public final class QueryTerms {
   private static final float KATAKANA_IMPORTANCE = 0.7f;
 
   private final Map<String, QueryTerm> terms = new LinkedHashMap<>();
+  private boolean isName;
+  private boolean isEnglishSentence;
 
   /** A segment, with the part of the query that each of its folded characters comes from. */
   private record Typed(Segment segment, FoldedText folded, String query) {
@@ -50,18 +55,31 @@ public final class QueryTerms {
 
   /** Returns the quoted phrases, followed by the terms of the other words. */
   public static List<QueryTerm> of(List<Phrase> phrases) {
+    return new QueryTerms().addPhrases(phrases);
+  }
+
+  /** Returns the terms of the subject, followed by those of the names, if there is a subject. */
+  public static List<QueryTerm> of(List<Phrase> phrases, List<AuthorName> names) {
     QueryTerms query = new QueryTerms();
+    if (names.isEmpty() || query.addPhrases(QueryNames.without(phrases, names)).isEmpty()) {
+      return of(phrases);
+    }
+    query.isName = true;
+    return query.addPhrases(names.stream().map(name -> new Phrase(name.name(), false)).toList());
+  }
+
+  private List<QueryTerm> addPhrases(List<Phrase> phrases) {
     List<String> words = new ArrayList<>();
     for (Phrase phrase : phrases) {
       if (phrase.mode() == Phrase.Mode.QUOTED) {
-        query.add(Kind.QUOTED, phrase.text(), Set.of(), 1);
+        add(Kind.QUOTED, phrase.text(), Set.of(), 1);
       } else {
         words.add(JoinedText.NUMBER.matcher(phrase.text()).replaceAll(" "));
       }
     }
-    numbersOf(phrases).forEach(number -> query.add(Kind.NUMBER, number.text(), Set.of(), 1));
-    query.addText(String.join(" ", words));
-    return query.terms.values().stream().limit(MAX_TERMS).toList();
+    numbersOf(phrases).forEach(number -> add(Kind.NUMBER, number.text(), Set.of(), 1));
+    addText(String.join(" ", words));
+    return terms.values().stream().limit(MAX_TERMS).toList();
   }
 
   /** Returns the texts of the {@link Kind#NUMBER} terms, which {@link Highlights} do not cover. */
@@ -77,6 +95,8 @@ public final class QueryTerms {
   private void addText(String text) {
     FoldedText folded = FoldedText.of(text);
     List<Segment> segments = TextSegmenter.split(folded, new WordParts(text));
+    isEnglishSentence =
+        segments.stream().filter(segment -> FunctionWords.contains(segment.text())).count() > 1;
     int words = 0;
     for (int i = 0; i < segments.size(); i++) {
       Typed typed = new Typed(segments.get(i), folded, text);
@@ -110,7 +130,11 @@ public final class QueryTerms {
             && original.codePoints().anyMatch(c -> Character.isDigit(c) || Character.isUpperCase(c))
             && word.length() > 1;
     int letters = Math.min(word.length() + (isCode ? 2 : 0), WORD_IMPORTANCE.length - 1);
-    add(Kind.WORD, word, spellings, WORD_IMPORTANCE[letters]);
+    if (isEnglishSentence && letters == SHORT_WORD_LENGTH - 1) {
+      letters = SHORT_WORD_LENGTH; // its function words are known, so "job" is none
+    }
+    boolean isGrammar = !isCode && !isName && FunctionWords.contains(word);
+    add(Kind.WORD, word, spellings, isGrammar ? QueryTerm.GRAMMAR : WORD_IMPORTANCE[letters]);
   }
 
   private void addRun(Typed typed) {
@@ -178,6 +202,7 @@ public final class QueryTerms {
 
   private void add(Kind kind, String text, Set<String> spellings, float importance) {
     terms.putIfAbsent(
-        kind == Kind.QUOTED ? '"' + text : text, new QueryTerm(kind, text, spellings, importance));
+        kind == Kind.QUOTED ? '"' + text : text,
+        new QueryTerm(kind, text, spellings, importance, isName));
   }
 }

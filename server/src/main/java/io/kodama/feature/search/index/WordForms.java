@@ -27,6 +27,10 @@ public final class WordForms {
 
   private static final Pattern LATIN_CONSONANTS = Pattern.compile("[a-z&&[^aeiouy]]{2,}");
 
+  /** These endings are too long for the general rule after a short stem, as in "playing". */
+  private static final Pattern ENGLISH_INFLECTION =
+      Pattern.compile("(?<=...)(ing|ie[sd]|e[sd]?|s|(?<![aeiou])y)$");
+
   private WordForms() {}
 
   /** Numbers and codes match only as typed. */
@@ -46,6 +50,9 @@ public final class WordForms {
     int shared = Arrays.mismatch(word.toCharArray(), other.toCharArray());
     if (shared < 0) {
       return Similarity.SAME;
+    }
+    if (shared >= SHORT_STEM && withoutInflection(word).equals(withoutInflection(other))) {
+      return Similarity.WORD_FORM;
     }
     int ending = word.length() - shared;
     int otherEnding = other.length() - shared;
@@ -68,6 +75,10 @@ public final class WordForms {
       return otherEnding == 0 ? Similarity.RELATED : Similarity.WEAK;
     }
     return ending + otherEnding < shared ? Similarity.WORD_FORM : Similarity.RELATED;
+  }
+
+  private static String withoutInflection(String word) {
+    return ENGLISH_INFLECTION.matcher(word).replaceFirst("");
   }
 
   /** Random letters often start like a word, but several consonants are rarely an ending. */

@@ -3,8 +3,10 @@ package io.kodama.feature.search.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.store.MessagePosition;
+import io.kodama.feature.search.index.AuthorName;
 import io.kodama.feature.search.index.CloseHits;
 import io.kodama.feature.search.index.CloseHits.CloseHit;
+import io.kodama.feature.search.index.CloseHits.Context;
 import io.kodama.feature.search.index.CloseHits.Passage;
 import io.kodama.feature.search.index.Highlights;
 import io.kodama.feature.search.index.HitQuery;
@@ -67,10 +69,10 @@ class RelayCodecTest {
     var criteria =
         new Criteria(
             Set.of(), List.of(), List.of(), null, Set.of(), null, null, Set.of(), Set.of(), subset);
-    var hit = new CloseHit(position, new MessageId(3), List.of(new Passage(4, 5)), true);
+    var hit = new CloseHit(position, new MessageId(3), List.of(new Passage(4, 5)), true, null);
 
     assertFormat(
-        HitQuery.close(criteria, new HitQuery.Close(false, Set.of(new MessageId(3))), 4),
+        HitQuery.close(criteria, new HitQuery.Close(false, Set.of(new MessageId(3)), null), 4),
         """
         {"selections": [{"rooms": [], "phrases": [], "excluded": [], "from": null, "not_from": [], "start": null, "end": null,
           "has": [], "has_not": [], "subset": {"only": [{"room_id": {"value": 1}, "seq": 2}], "except": [], "in_thread": true}}],
@@ -87,6 +89,24 @@ class RelayCodecTest {
           "hits": [{"position": {"room_id": {"value": 1}, "seq": 2}, "message_id": {"value": 3}, "passages": [{"file": 4, "number": 5}],
             "needs_files": true}],
           "highlights": {"words": ["wi fi"], "fragments": ["花見"]}}}
+        """);
+  }
+
+  @Test
+  void shouldKeepTheFormatOfNamesAndContext() throws IOException {
+    var name = new AuthorName("Mei", 0, 5, true, Set.of(new UserId(1)));
+    var position = new MessagePosition(new RoomId(1), 2);
+
+    assertFormat(
+        new HitQuery.Close(false, Set.of(), List.of(name)),
+        """
+        {"files_only": false, "skipped": [], "names": [{"name": "Mei", "from": 0, "to": 5, "marked": true, "users": [{"value": 1}]}]}
+        """);
+    assertFormat(
+        new CloseHit(position, new MessageId(3), List.of(), false, new Context(1, true, true)),
+        """
+        {"position": {"room_id": {"value": 1}, "seq": 2}, "message_id": {"value": 3}, "passages": [], "needs_files": false,
+         "context": {"seq": 1, "needed": true, "must_be_question": true}}
         """);
   }
 

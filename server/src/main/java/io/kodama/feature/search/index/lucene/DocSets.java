@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.PostingsEnum;
@@ -26,6 +27,7 @@ import org.apache.lucene.util.BitSetIterator;
 import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.util.FixedBitSet;
+import org.apache.lucene.util.SparseFixedBitSet;
 import org.jspecify.annotations.Nullable;
 
 /** Runs queries into bit sets of the index's document numbers. Not thread-safe. */
@@ -42,7 +44,9 @@ final class DocSets {
 
   private final IndexSearcher searcher;
   private final FileChunks fileChunks;
+  private final BitSet none;
   private final Cancellation cancellation = Cancellation.current();
+  private @Nullable FixedBitSet scratch;
   private long sliceStartNanos = System.nanoTime();
 
   /** By field and segment. Creating one costs more than the lookups of a query's term. */
@@ -51,6 +55,7 @@ final class DocSets {
   DocSets(SnapshotSearcher searcher) throws IOException {
     this.searcher = searcher;
     this.fileChunks = searcher.fileChunks();
+    this.none = new SparseFixedBitSet(Math.max(1, searcher.getIndexReader().maxDoc()));
   }
 
   FileChunks fileChunks() {
@@ -74,51 +79,117 @@ final class DocSets {
     return new FixedBitSet(searcher.getIndexReader().maxDoc());
   }
 
+  /** Returns an empty set, which must not be changed. */
+  BitSet none() {
+    return none;
+  }
+
   /** Returns the messages of some rooms that are not deleted. */
   FixedBitSet messagesOf(Set<RoomId> rooms) throws IOException {
     FixedBitSet docs = empty();
-    if (rooms.size() > MAX_ROOM_TERMS) {
-      addMatches(LuceneQueries.roomFilter(rooms), docs);
+    Set<BytesRef> tokens = new TreeSet<>();
+    FixedBitSet inMany = rooms.size() > MAX_ROOM_TERMS ? empty() : null;
+    if (inMany != null) {
+      addMatches(LuceneQueries.roomFilter(rooms), inMany);
     } else {
-      addTokens(
-          MessageDocuments.ROOM,
-          rooms.stream().map(room -> new BytesRef(room.toString())).sorted().toList(),
-          docs);
+      rooms.forEach(room -> tokens.add(new BytesRef(room.toString())));
     }
-    for (LeafReaderContext leaf : searcher.getLeafContexts()) {
-      Bits live = leaf.reader().getLiveDocs();
-      for (int doc = 0; live != null && doc < live.length(); doc++) {
-        if (!live.get(doc)) {
-          docs.clear(leaf.docBase + doc);
-        }
+    for (LeafReaderContext leaf : leaves()) {
+      int size = leaf.reader().maxDoc();
+      FixedBitSet inLeaf = inRooms(leaf, tokens);
+      if (inMany != null) {
+        FixedBitSet.orRange(inMany, leaf.docBase, inLeaf, 0, size);
       }
+      Bits live = leaf.reader().getLiveDocs();
+      if (live != null) {
+        live.applyMask(inLeaf, 0);
+      }
+      FixedBitSet.orRange(inLeaf, 0, docs, leaf.docBase, size);
     }
+    fileChunks.removeChunks(docs);
     return docs;
   }
 
-  /** Adds the matches of a query, including deleted documents. */
-  void addMatches(Query query, FixedBitSet docs) throws IOException {
+  /**
+   * Returns the documents of a segment that are in some rooms, and maybe its chunks of files. If
+   * the rooms have most of the messages, it reads those of the other rooms instead.
+   */
+  private FixedBitSet inRooms(LeafReaderContext leaf, Set<BytesRef> rooms) throws IOException {
+    checkpoint();
+    int size = leaf.reader().maxDoc();
+    TermsEnum dictionary = dictionariesOf(MessageDocuments.ROOM).get(leaf.ord);
+    long count = 0;
+    for (BytesRef room : rooms) {
+      count += dictionary.seekExact(room) ? dictionary.docFreq() : 0;
+    }
+    FixedBitSet docs = new FixedBitSet(size);
+    PostingsEnum postings = null;
+    if (count <= size / 2) {
+      for (BytesRef room : rooms) {
+        if (dictionary.seekExact(room)) {
+          postings = dictionary.postings(postings, PostingsEnum.NONE);
+          docs.or(postings);
+        }
+      }
+      return docs;
+    }
+    TermsEnum all = Terms.getTerms(leaf.reader(), MessageDocuments.ROOM).iterator();
+    for (BytesRef room = all.next(); room != null; room = all.next()) {
+      if (!rooms.contains(room)) {
+        postings = all.postings(postings, PostingsEnum.NONE);
+        docs.or(postings);
+      }
+    }
+    docs.flip(0, size);
+    return docs;
+  }
+
+  /** Adds the matches of a query, including deleted documents. Returns whether there are any. */
+  boolean addMatches(Query query, FixedBitSet docs) throws IOException {
     Weight weight = weightOf(query);
+    boolean found = false;
     for (LeafReaderContext leaf : searcher.getLeafContexts()) {
       Scorer scorer = weight.scorer(leaf);
       if (scorer != null) {
-        add(scorer.iterator(), leaf, docs);
+        found |= add(scorer.iterator(), leaf, docs);
       }
     }
+    return found;
   }
 
-  /** Adds the documents with any of some sorted tokens, including deleted ones. */
-  void addTokens(String field, Collection<BytesRef> tokens, FixedBitSet docs) throws IOException {
+  /**
+   * Adds the documents with any of some sorted tokens, including deleted ones. Returns whether
+   * there are any.
+   */
+  boolean addTokens(String field, Collection<BytesRef> tokens, FixedBitSet docs)
+      throws IOException {
+    boolean found = false;
     for (LeafReaderContext leaf : leaves()) {
       TermsEnum dictionary = dictionariesOf(field).get(leaf.ord);
       PostingsEnum postings = null;
       for (BytesRef token : tokens) {
         if (dictionary.seekExact(token)) {
           postings = dictionary.postings(postings, PostingsEnum.NONE);
-          add(postings, leaf, docs);
+          found |= add(postings, leaf, docs);
         }
       }
     }
+    return found;
+  }
+
+  /** Returns the first document of a segment that has a token and is in a set, or -1. */
+  int findFirst(LeafReaderContext leaf, String field, BytesRef token, Bits among)
+      throws IOException {
+    TermsEnum dictionary = dictionariesOf(field).get(leaf.ord);
+    if (dictionary.seekExact(token)) {
+      PostingsEnum postings = dictionary.postings(null, PostingsEnum.NONE);
+      while (postings.nextDoc() != DocIdSetIterator.NO_MORE_DOCS) {
+        if (among.get(leaf.docBase + postings.docID())) {
+          return leaf.docBase + postings.docID();
+        }
+      }
+    }
+    return -1;
   }
 
   /** Returns the occurrences of a token in the files of a segment, or null if it has none. */
@@ -136,23 +207,36 @@ final class DocSets {
     return bySegment;
   }
 
-  private void add(DocIdSetIterator matches, LeafReaderContext leaf, FixedBitSet docs)
+  private boolean add(DocIdSetIterator matches, LeafReaderContext leaf, FixedBitSet docs)
       throws IOException {
     checkpoint();
-    matches.nextDoc();
+    boolean found = matches.nextDoc() != DocIdSetIterator.NO_MORE_DOCS;
     matches.intoBitSet(leaf.reader().maxDoc(), docs, -leaf.docBase);
+    return found;
   }
 
   Weight weightOf(Query query) throws IOException {
     return searcher.createWeight(searcher.rewrite(query), ScoreMode.COMPLETE_NO_SCORES, 1);
   }
 
-  /** Returns a copy that is small if the set is. */
-  static BitSet compact(FixedBitSet docs) throws IOException {
-    int count = docs.cardinality();
-    return count > docs.length() / SPARSE_DIVISOR
-        ? docs.clone()
-        : BitSet.of(new BitSetIterator(docs, count), docs.length());
+  /** Returns an empty set. If the caller adds to it, it must call {@link #takeScratch}. */
+  FixedBitSet scratch() {
+    if (scratch == null) {
+      scratch = empty();
+    }
+    return scratch;
+  }
+
+  /** Returns the documents that were added to the scratch set, in little memory if they are few. */
+  BitSet takeScratch(int count) throws IOException {
+    FixedBitSet docs = scratch();
+    if (count > docs.length() / SPARSE_DIVISOR) {
+      scratch = null;
+      return docs;
+    }
+    BitSet sparse = BitSet.of(new BitSetIterator(docs, count), docs.length());
+    docs.clear();
+    return sparse;
   }
 
   static DocIdSetIterator iterator(BitSet docs) {

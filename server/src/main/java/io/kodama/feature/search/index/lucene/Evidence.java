@@ -4,6 +4,7 @@ import io.kodama.feature.search.index.QueryTerm.Kind;
 import io.kodama.feature.search.index.lucene.TermMatches.Tier;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntToDoubleFunction;
 
 /** The terms of a query that a message contains, by itself or together with its context. */
 final class Evidence {
@@ -43,70 +44,124 @@ final class Evidence {
     rare.set(term, rare.get(term) || tier.isRare());
   }
 
-  /** Records the terms of another message, with a share of their weights. */
-  void addAll(Evidence other, float share) {
+  /** Returns this evidence with a share of the weights of another message. */
+  Evidence with(Evidence other, float share) {
+    Evidence both = new Evidence(terms);
     for (int term = 0; term < weights.length; term++) {
-      weights[term] = Math.max(weights[term], other.weights[term] * share);
+      both.weights[term] = weights[term];
+      both.strong.set(term, strong.get(term));
+      both.rare.set(term, rare.get(term));
+      if (!isName(term)) {
+        both.weights[term] = Math.max(weights[term], other.weights[term] * share);
+        both.strong.set(term, strong.get(term) || other.strong.get(term));
+        both.rare.set(term, rare.get(term) || other.rare.get(term));
+      }
     }
-    strong.or(other.strong);
-    rare.or(other.rare);
+    return both;
   }
 
-  float score() {
-    float sum = 0;
-    for (float weight : weights) {
-      sum += weight;
-    }
-    return sum;
+  /** Returns the weight of the terms that are not names. */
+  float subjectScore() {
+    return sum(term -> isName(term) ? 0 : weights[term]);
   }
 
-  /** Returns the share of the query's weight that is in this evidence and not in the other. */
+  float nameScore() {
+    return sum(term -> isName(term) ? weights[term] : 0);
+  }
+
+  float fullNameScore() {
+    return sum(term -> isName(term) ? terms.get(term).fullWeight() : 0);
+  }
+
+  /** Returns the share of the subject's weight that is in this evidence and not in the other. */
   float coverageBeyond(Evidence other) {
-    float sum = 0;
-    for (int term = strong.nextSetBit(0); term >= 0; term = strong.nextSetBit(term + 1)) {
-      sum += other.strong.get(term) ? 0 : weights[term];
-    }
-    return sum / fullScore();
+    return sum(
+            term ->
+                !isName(term) && strong.get(term) && !other.strong.get(term) ? weights[term] : 0)
+        / fullSubjectScore();
   }
 
-  /** Returns whether every word of the query occurs in some form. */
-  boolean isComplete() {
+  boolean hasRareSubject() {
+    return rare.stream().anyMatch(term -> !isName(term));
+  }
+
+  /**
+   * Returns whether every word of the query occurs in some form.
+   *
+   * @param isByNamedAuthor whether the names need not occur
+   */
+  boolean isComplete(boolean isByNamedAuthor) {
     for (int term = 0; term < weights.length; term++) {
-      if (!strong.get(term) && terms.get(term).term().kind() != Kind.CHARACTER) {
+      if (!strong.get(term)
+          && terms.get(term).term().kind() != Kind.CHARACTER
+          && !(isByNamedAuthor && isName(term))) {
         return false;
       }
     }
     return !strong.isEmpty();
   }
 
-  /** Common words alone make no match, and neither does a small part of a long query. */
-  boolean isSufficient() {
+  /**
+   * Common words alone make no match, and neither does a small part of a long query. A question
+   * about a person rarely shares more than one word with its answer, so that is enough.
+   */
+  boolean isSufficient(boolean isByNamedAuthor) {
+    if (isComplete(isByNamedAuthor)) {
+      return true;
+    }
+    if (isName(terms.size() - 1) && (isSpecific(false) || hasContentWord())) {
+      return true;
+    }
     float required =
-        Math.min(MIN_COVERAGE * fullScore(), MAX_REQUIRED_WORDS * terms.getFirst().maxWeight());
-    return isComplete() || (isSpecific() && score() >= required);
+        Math.min(
+            MIN_COVERAGE * fullSubjectScore(), MAX_REQUIRED_WORDS * terms.getFirst().maxWeight());
+    return isSpecific(true) && subjectScore() + nameScore() >= required;
   }
 
   /**
    * A function word can be rare in a history. If the subject of a sentence occurs nowhere, a match
    * therefore needs a long rare word or two short ones, apart from the question word.
    */
-  private boolean isSpecific() {
-    if (terms.stream().skip(1).noneMatch(TermMatches::isAbsentSubject)) {
-      return !rare.isEmpty();
+  private boolean isSpecific(boolean countsNames) {
+    if (!hasAbsentSubject()) {
+      return countsNames ? !rare.isEmpty() : hasRareSubject();
     }
-    boolean startsWithQuestionWord = terms.getFirst().canBeQuestionWord();
     List<TermMatches> found =
         rare.stream()
-            .filter(term -> term > 0 || !startsWithQuestionWord)
+            .filter(term -> !isQuestionWord(term) && (countsNames || !isName(term)))
             .mapToObj(terms::get)
             .toList();
     return found.size() > 1 || found.stream().anyMatch(term -> !term.isShortWordOfSentence());
   }
 
-  private float fullScore() {
+  private boolean hasAbsentSubject() {
+    return terms.stream().skip(1).anyMatch(TermMatches::isAbsentSubject);
+  }
+
+  /** Returns whether a term of the subject is unlikely to be grammar, even if it is common. */
+  private boolean hasContentWord() {
+    return strong.stream()
+        .filter(term -> !isName(term) && !isQuestionWord(term))
+        .mapToObj(terms::get)
+        .anyMatch(term -> !term.isMinor());
+  }
+
+  private boolean isQuestionWord(int term) {
+    return term == 0 && terms.getFirst().canBeQuestionWord();
+  }
+
+  private float fullSubjectScore() {
+    return sum(term -> isName(term) ? 0 : terms.get(term).fullWeight());
+  }
+
+  private boolean isName(int term) {
+    return terms.get(term).term().isName();
+  }
+
+  private float sum(IntToDoubleFunction weightOf) {
     float sum = 0;
-    for (TermMatches term : terms) {
-      sum += term.fullWeight();
+    for (int term = 0; term < weights.length; term++) {
+      sum += (float) weightOf.applyAsDouble(term);
     }
     return sum;
   }

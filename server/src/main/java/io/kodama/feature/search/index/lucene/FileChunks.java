@@ -93,6 +93,12 @@ final class FileChunks {
     }
   }
 
+  void removeChunks(FixedBitSet docs) {
+    for (int chunk : chunks) {
+      docs.clear(chunk);
+    }
+  }
+
   /** Returns whether a document is a chunk of a message in a set. */
   boolean belongsTo(int doc, Bits among) {
     int at = Arrays.binarySearch(chunks, doc);

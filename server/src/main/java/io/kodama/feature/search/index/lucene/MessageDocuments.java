@@ -12,7 +12,9 @@ import io.kodama.model.RoomId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.Field;
@@ -123,6 +125,22 @@ final class MessageDocuments {
             readValue(DocValues.unwrapSingleton(DocValues.getSortedNumeric(reader, ID)), leafDoc)),
         threads.advanceExact(leafDoc) ? new MessagePosition(room, threads.longValue()) : null,
         lengths.advanceExact(leafDoc) ? lengths.longValue() : 0);
+  }
+
+  /** Returns some documents, which must be in ascending order, by their sequence numbers. */
+  static Map<Long, Integer> bySeq(List<LeafReaderContext> leaves, List<Integer> docs)
+      throws IOException {
+    Map<Long, Integer> found = new HashMap<>();
+    int next = 0;
+    while (next < docs.size()) {
+      LeafReaderContext leaf = leaves.get(ReaderUtil.subIndex(docs.get(next), leaves));
+      NumericDocValues seqs = leaf.reader().getNumericDocValues(SEQ);
+      int end = leaf.docBase + leaf.reader().maxDoc();
+      for (; next < docs.size() && docs.get(next) < end; next++) {
+        found.put(readValue(seqs, docs.get(next) - leaf.docBase), docs.get(next));
+      }
+    }
+    return found;
   }
 
   private static long readValue(@Nullable NumericDocValues values, int leafDoc) throws IOException {

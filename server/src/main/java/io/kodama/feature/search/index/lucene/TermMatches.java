@@ -80,14 +80,14 @@ final class TermMatches {
   }
 
   /** Adds the messages that contain these variants and no earlier one. */
-  void add(Map<Similarity, Group> groups, FixedBitSet scratch) throws IOException {
+  void add(Map<Similarity, Group> groups) throws IOException {
     boolean isKnown = count > 0;
     for (Map.Entry<Similarity, Group> entry : groups.entrySet()) {
       Similarity similarity = entry.getKey();
       Group group = entry.getValue();
-      BitSet inMessages = newMatches(group, false, scratch);
-      BitSet inFiles = newMatches(group, true, scratch);
-      int added = inMessages.cardinality() + inFiles.cardinality();
+      Counted inMessages = newMatches(group, false);
+      Counted inFiles = newMatches(group, true);
+      int added = inMessages.count() + inFiles.count();
       if (added > 0 || similarity.compareTo(Similarity.WEAK) < 0) {
         variants.add(group);
       }
@@ -103,21 +103,29 @@ final class TermMatches {
       }
       weight *= similarity.factor() * (isTypo && isKnown ? KNOWN_WORD_TYPO_FACTOR : 1);
       boolean isRare = isStrong && isRare(count + added) && term.kind() != Kind.CHARACTER;
-      tiers.add(new Tier(inMessages, inFiles, weight, isStrong, isRare));
+      tiers.add(new Tier(inMessages.docs(), inFiles.docs(), weight, isStrong, isRare));
       count += isStrong ? added : 0;
     }
   }
 
-  private BitSet newMatches(Group group, boolean isFile, FixedBitSet scratch) throws IOException {
-    scratch.clear();
-    group.addMatches(docs, isFile, scratch);
+  private record Counted(BitSet docs, int count) {}
+
+  private Counted newMatches(Group group, boolean isFile) throws IOException {
+    FixedBitSet scratch = docs.scratch();
+    if (!group.addMatches(docs, isFile, scratch)) {
+      return new Counted(docs.none(), 0);
+    }
     scratch.and(searched);
     for (Tier tier : tiers) {
-      if (tier.isStrong()) {
-        scratch.andNot(DocSets.iterator(isFile ? tier.inFiles() : tier.inMessages()));
+      BitSet earlier = isFile ? tier.inFiles() : tier.inMessages();
+      if (tier.isStrong() && earlier instanceof FixedBitSet dense) {
+        scratch.andNot(dense);
+      } else if (tier.isStrong()) {
+        scratch.andNot(DocSets.iterator(earlier));
       }
     }
-    return DocSets.compact(scratch);
+    int found = scratch.cardinality();
+    return new Counted(docs.takeScratch(found), found);
   }
 
   private float weightAt(int messages) {
@@ -135,6 +143,9 @@ final class TermMatches {
   }
 
   private boolean isRare(int messages) {
+    if (term.isGrammar()) {
+      return false;
+    }
     if (term.importance() < MINOR_IMPORTANCE) {
       return messages <= MAX_RARE_SHARE_IF_MINOR * total;
     }
@@ -161,7 +172,10 @@ final class TermMatches {
 
   /** Returns whether the term is a word of at least five letters that occurs in no form. */
   boolean isAbsentSubject() {
-    return term.kind() == Kind.WORD && term.importance() >= LONG_IMPORTANCE && count == 0;
+    return term.kind() == Kind.WORD
+        && !term.isName()
+        && term.importance() >= LONG_IMPORTANCE
+        && count == 0;
   }
 
   QueryTerm term() {
@@ -187,10 +201,16 @@ final class TermMatches {
     return variants;
   }
 
+  /** Returns whether the term looks like a function word, or is only a part of a word. */
+  boolean isMinor() {
+    return term.importance() < MINOR_IMPORTANCE || term.kind() == Kind.CHARACTER;
+  }
+
   /** Returns whether the term is likely a function word. */
   boolean isFiller() {
-    return term.importance() < MINOR_IMPORTANCE
-        && count > Math.max(3, MAX_RARE_SHARE_IF_MINOR * total);
+    return term.isGrammar()
+        || (term.importance() < MINOR_IMPORTANCE
+            && count > Math.max(3, MAX_RARE_SHARE_IF_MINOR * total));
   }
 
   /** Returns the best tier that has a message in one of its sets. */

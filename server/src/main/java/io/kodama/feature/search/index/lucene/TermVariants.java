@@ -70,15 +70,20 @@ final class TermVariants {
       words.add(IndexTokens.wordOf(token));
     }
 
-    /** Adds the messages that have one of the texts in their own text, or else in a file. */
-    void addMatches(DocSets docs, boolean isFile, FixedBitSet matches) throws IOException {
-      docs.addTokens(isFile ? MessageDocuments.FILE_TEXT : MessageDocuments.TEXT, tokens, matches);
+    /**
+     * Adds the messages that have one of the texts in their own text, or else in a file. Returns
+     * whether there are any.
+     */
+    boolean addMatches(DocSets docs, boolean isFile, FixedBitSet matches) throws IOException {
+      String field = isFile ? MessageDocuments.FILE_TEXT : MessageDocuments.TEXT;
+      boolean found = docs.addTokens(field, tokens, matches);
       for (Query query : isFile ? inFiles : inMessages) {
-        docs.addMatches(query, matches);
+        found |= docs.addMatches(query, matches);
       }
-      if (isFile) {
+      if (isFile && found) {
         docs.fileChunks().addMessages(matches);
       }
+      return found;
     }
   }
 

@@ -21,38 +21,23 @@ import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.BytesRef;
 
 /**
- * Finds the replies and the first message of a thread. Only a reply names its thread, so the first
- * message is not indexed again when it gets one. Not thread-safe.
+ * Finds the replies in a thread. Only a reply names its thread, so the first message is not indexed
+ * again when it gets one. Not thread-safe.
  */
 final class ThreadLinks {
 
-  private final TermsEnum positions;
   private final TermsEnum threads;
 
   ThreadLinks(IndexReader reader) throws IOException {
-    positions = termsOf(reader, MessageDocuments.POSITION);
-    threads = termsOf(reader, MessageDocuments.THREAD);
+    Terms terms = MultiTerms.getTerms(reader, MessageDocuments.THREAD);
+    threads = terms == null ? TermsEnum.EMPTY : terms.iterator();
   }
 
-  private static TermsEnum termsOf(IndexReader reader, String field) throws IOException {
-    Terms terms = MultiTerms.getTerms(reader, field);
-    return terms == null ? TermsEnum.EMPTY : terms.iterator();
-  }
-
-  /** Returns the document of a message, or none if it is not among the given ones. */
-  List<Integer> find(MessagePosition position, Bits among) throws IOException {
-    return docsOf(positions, position, among, 1);
-  }
-
+  /** Returns the documents of a thread's replies that are in a set, in ascending order. */
   List<Integer> findReplies(MessagePosition root, Bits among, int limit) throws IOException {
-    return docsOf(threads, root, among, limit);
-  }
-
-  private static List<Integer> docsOf(
-      TermsEnum terms, MessagePosition position, Bits among, int limit) throws IOException {
     List<Integer> docs = new ArrayList<>();
-    if (terms.seekExact(MessageDocuments.encode(position))) {
-      PostingsEnum postings = terms.postings(null, PostingsEnum.NONE);
+    if (threads.seekExact(MessageDocuments.encode(root))) {
+      PostingsEnum postings = threads.postings(null, PostingsEnum.NONE);
       while (docs.size() < limit && postings.nextDoc() != DocIdSetIterator.NO_MORE_DOCS) {
         if (among.get(postings.docID())) {
           docs.add(postings.docID());
