@@ -48,7 +48,12 @@ export function HitList({ groups, query, selection, tabStop, target }: Props) {
                   hit === selection.selected ? "bg-press" : "hover:bg-wash",
                 )}
               >
-                <SearchHit message={hit.message} file={hit.file} query={query} />
+                <SearchHit
+                  message={hit.message}
+                  file={hit.file}
+                  context={hit.context}
+                  query={query}
+                />
               </a>
             </div>
           ))}

@@ -18,8 +18,9 @@ import type { Hit } from "./results";
 export const SearchHit = memo(function Content({
   message,
   file,
+  context,
   query,
-}: Pick<Hit, "message"> & { readonly file: Hit["file"]; readonly query: string }) {
+}: Pick<Hit, "message" | "context"> & { readonly file: Hit["file"]; readonly query: string }) {
   const t = useT();
   const dates = useDates();
   const today = useToday();
@@ -55,6 +56,7 @@ export const SearchHit = memo(function Content({
           {dates.brief(at, today)}
         </time>
       </span>
+      {context && context.seq < message.seq && <HitContext message={context} />}
       {isHidden || (file && files.length === 0) ? (
         <span className="text-sm text-ink-soft">{t("message.blocked")}</span>
       ) : (
@@ -74,6 +76,7 @@ export const SearchHit = memo(function Content({
           ))}
         </>
       )}
+      {context && context.seq > message.seq && <HitContext message={context} />}
       {!file && replies && (
         <span className="text-xs text-ink-soft">
           {t("thread.replies", { count: replies.count })}
@@ -86,9 +89,6 @@ export const SearchHit = memo(function Content({
 /** The first message of a thread and its reply count, above the replies that match. */
 export const ThreadHeading = memo(function Heading({ root }: { readonly root: SearchResult }) {
   const t = useT();
-  const preview = usePreview(root);
-  const isDirect = useChatState((state) => !!state.rooms.get(root.roomId)?.peer);
-  const isHidden = useIsBlocked(root.userId) && !isDirect;
   return (
     <p className="flex items-start gap-1.5 px-2.5 pt-2 text-ink-soft">
       <MessagesSquare
@@ -97,15 +97,7 @@ export const ThreadHeading = memo(function Heading({ root }: { readonly root: Se
         aria-label={t("thread.title")}
         className="mt-0.5 shrink-0"
       />
-      <span className="min-w-0 flex-1 *:line-clamp-2 *:text-fine">
-        {isHidden ? (
-          <span>{t("message.blocked")}</span>
-        ) : root.matches && ownText(root) ? (
-          <HitText message={root} />
-        ) : (
-          <span dir={textDirection(root.content, preview)}>{preview}</span>
-        )}
-      </span>
+      <Quotation message={root} />
       {root.replies && (
         <span className="mt-0.5 shrink-0 text-xs">
           {t("thread.replies", { count: root.replies.count })}
@@ -114,6 +106,38 @@ export const ThreadHeading = memo(function Heading({ root }: { readonly root: Se
     </p>
   );
 });
+
+/** Quotes the nearby message that makes a result match, such as the question that it answers. */
+function HitContext({ message }: { readonly message: SearchResult }) {
+  const name = useName(message.userId);
+  return (
+    <blockquote className="flex items-start gap-1.5 border-s-2 border-line-strong ps-2 text-ink-soft">
+      <bdi translate="no" className="max-w-1/3 shrink-0 truncate text-fine font-semibold">
+        {name}
+      </bdi>
+      <Quotation message={message} />
+    </blockquote>
+  );
+}
+
+/** The short text of a message that is not a result itself. */
+function Quotation({ message }: { readonly message: SearchResult }) {
+  const t = useT();
+  const preview = usePreview(message);
+  const isDirect = useChatState((state) => !!state.rooms.get(message.roomId)?.peer);
+  const isHidden = useIsBlocked(message.userId) && !isDirect;
+  return (
+    <span className="min-w-0 flex-1 *:line-clamp-2 *:text-fine">
+      {isHidden ? (
+        <span>{t("message.blocked")}</span>
+      ) : message.matches && ownText(message) ? (
+        <HitText message={message} />
+      ) : (
+        <span dir={textDirection(message.content, preview)}>{preview}</span>
+      )}
+    </span>
+  );
+}
 
 /** Shows a result's room. A direct room is not named again if the peer is the author. */
 function HitLocation({ room, isTheirs }: { readonly room: Room; readonly isTheirs: boolean }) {

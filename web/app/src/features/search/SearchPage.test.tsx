@@ -70,6 +70,27 @@ test("groups replies below the first message of their thread, and lists close ma
   expect(within(close).getAllByText("message 2")).toHaveLength(1);
 });
 
+test("quotes the question that a close match answers, but not the first message of its thread", async () => {
+  const question = {
+    ...message(1, { content: "Where is the key?" }),
+    matches: [[13, 16]],
+  } as const;
+  await show("q=key", {
+    messages: [],
+    closeMatches: [
+      { ...message(2, { content: "At the desk" }), contextSeq: 1 },
+      { ...message(3, { threadSeq: 1 }), contextSeq: 1 },
+    ],
+    threads: [question],
+    context: [question],
+  });
+
+  const [answer, reply] = screen.getAllByRole("link");
+  expect(answer).toHaveTextContent(/Where is the key\?At the desk$/);
+  expect(answer?.querySelector("blockquote mark")).toHaveTextContent("key");
+  expect(reply).not.toHaveTextContent("Where is the key?");
+});
+
 test("shows the excerpt and the page of a match in a file, as plain text", async () => {
   await show("q=invoice", IN_FILES);
 

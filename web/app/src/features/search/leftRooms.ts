@@ -1,6 +1,6 @@
 import type { Chat } from "@kodama/chat";
 import type { Message } from "@kodama/client";
-import type { MessageSearch } from "./messageSearch";
+import { type MessageSearch, RESULT_LISTS } from "./messageSearch";
 
 /**
  * Removes the results from rooms that the user has left, also those of a response that was in flight.
@@ -11,7 +11,7 @@ export function hideLeftRooms({ client, store }: Chat, search: MessageSearch): (
   const isLeft = ({ roomId }: Message) =>
     left.has(roomId) && !store.getState().rooms.get(roomId)?.role;
   const filter = () => {
-    for (const list of ["messages", "closeMatches", "threads"] as const) {
+    for (const list of RESULT_LISTS) {
       const items = search.store.getState()[list];
       if (items.some(isLeft)) {
         search.store.setState({ [list]: items.filter((item) => !isLeft(item)) });

@@ -166,7 +166,7 @@ test("updates edited results and removes deleted ones", async () => {
 
 test("keeps the close matches of the first page, and the threads of every page", async () => {
   const { requests, search } = open();
-  const seqsOf = (list: "closeMatches" | "threads") =>
+  const seqsOf = (list: "closeMatches" | "threads" | "context") =>
     search.store.getState()[list].map(({ seq }) => seq);
   const fileMatches = [{ fileId: "f", excerpt: "a", matches: [] }];
   search.setView({ text: "a" });
@@ -175,6 +175,7 @@ test("keeps the close matches of the first page, and the threads of every page",
     messages: found(9),
     closeMatches,
     threads: found(1),
+    context: found(1, 4),
     nextCursor: "x",
   });
   search.loadMore();
@@ -187,6 +188,7 @@ test("keeps the close matches of the first page, and the threads of every page",
   search.changed(message(1, { rev: 3, messageType: "deleted" }));
   expect(search.store.getState().closeMatches).toMatchObject([{ content: "edited", fileMatches }]);
   expect(seqsOf("threads")).toEqual([2]);
+  expect(seqsOf("context")).toEqual([4]);
 });
 
 test("stores recent searches on this device, newest first", () => {

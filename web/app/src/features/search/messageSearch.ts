@@ -10,6 +10,8 @@ export interface SearchState extends SearchView {
   readonly closeMatches: readonly SearchResult[];
   /** The first messages of the threads of the results. */
   readonly threads: readonly SearchResult[];
+  /** The nearby messages without which some close matches would not match. */
+  readonly context: readonly SearchResult[];
   readonly cursor: string | undefined;
   /** The server's index is not up to date, so messages may be missing. */
   readonly incomplete?: boolean | undefined;
@@ -22,10 +24,13 @@ const EMPTY = {
   messages: [],
   closeMatches: [],
   threads: [],
+  context: [],
   cursor: undefined,
   searching: false,
   failure: null,
 } as const satisfies Partial<SearchState>;
+/** The parts of the state that hold messages. */
+export const RESULT_LISTS = ["messages", "closeMatches", "threads", "context"] as const;
 const PAGE_SIZE = 20;
 const DEBOUNCE_MS = 200;
 /** A partial word in kana is not the intended query, but some keyboards are always composing. */
@@ -108,7 +113,7 @@ export class MessageSearch {
   changed(message: Message): void {
     const isOlder = ({ messageId, rev = 0 }: Message) =>
       messageId === message.messageId && rev < (message.rev ?? 0);
-    for (const list of ["messages", "closeMatches", "threads"] as const) {
+    for (const list of RESULT_LISTS) {
       const items = this.store.getState()[list];
       if (items.some(isOlder)) {
         const next = items.flatMap((item) => (isOlder(item) ? stateOf(message, item) : item));
@@ -155,6 +160,7 @@ export class MessageSearch {
         messages,
         closeMatches: without(first ? page.closeMatches : before.closeMatches, messages),
         threads: [...before.threads, ...without(page.threads, before.threads)],
+        context: first ? (page.context ?? []) : before.context,
         cursor: page.nextCursor,
         // A later page can come from another server, and does not fill the gaps of earlier ones.
         incomplete: page.incomplete || (!first && this.store.getState().incomplete),
@@ -178,7 +184,7 @@ function without(items: readonly SearchResult[] | undefined, others: readonly Se
 
 function stateOf(
   message: Message,
-  { content, matches, fileMatches }: SearchResult,
+  { content, matches, fileMatches, contextSeq }: SearchResult,
 ): readonly SearchResult[] {
   if (message.messageType === "deleted") {
     return [];
@@ -188,6 +194,7 @@ function stateOf(
       ...message,
       ...(message.content === content && matches && { matches }),
       ...(fileMatches && { fileMatches }),
+      ...(contextSeq !== undefined && { contextSeq }),
     },
   ];
 }

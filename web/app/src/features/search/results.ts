@@ -8,6 +8,8 @@ import type { FileType } from "./view";
 export interface Hit extends Item {
   readonly message: SearchResult;
   readonly file?: Attachment;
+  /** The nearby message that has the words of the query, unless its group shows that already. */
+  readonly context?: SearchResult | undefined;
 }
 
 /** The hits in one thread, or a single hit. */
@@ -18,16 +20,23 @@ export interface HitGroup {
   readonly hits: readonly Hit[];
 }
 
+function contextOf({ roomId, contextSeq }: SearchResult, nearby: readonly SearchResult[]) {
+  return nearby.find((other) => other.roomId === roomId && other.seq === contextSeq);
+}
+
 /** Groups messages by thread. A group has the position of its first hit, and starts with its first message. */
 export function groupByThread(
   messages: readonly SearchResult[],
   roots: readonly SearchResult[],
+  nearby: readonly SearchResult[],
 ): readonly HitGroup[] {
   const keyOf = ({ roomId, seq, threadSeq = seq }: SearchResult) => `${roomId}/${threadSeq}`;
   const groups = new Map<string, Hit[]>();
   for (const message of messages) {
     const hits = groups.get(keyOf(message)) ?? [];
-    const hit = { key: message.messageId, to: routeOf(message), message };
+    const context =
+      message.contextSeq === message.threadSeq ? undefined : contextOf(message, nearby);
+    const hit = { key: message.messageId, to: routeOf(message), message, context };
     groups.set(keyOf(message), message.threadSeq === undefined ? [hit, ...hits] : [...hits, hit]);
   }
   const rootOf = new Map(roots.map((root) => [keyOf(root), root]));
@@ -43,6 +52,7 @@ export function listFiles(
   messages: readonly SearchResult[],
   type: FileType,
   matchesName: (name: string) => boolean,
+  nearby: readonly SearchResult[],
 ): readonly HitGroup[] {
   return messages.flatMap((message) => {
     const files = [...(message.files ?? []), ...(message.forwarded?.files ?? [])];
@@ -54,7 +64,8 @@ export function listFiles(
       .filter((file) => type === "all" || fileTypeOf(file) === type)
       .map((file) => {
         const key = `${message.messageId}-${file.fileId}`;
-        return { key, hits: [{ key, to: routeOf(message), message, file }] };
+        const context = contextOf(message, nearby);
+        return { key, hits: [{ key, to: routeOf(message), message, file, context }] };
       });
   });
 }

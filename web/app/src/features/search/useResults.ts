@@ -14,13 +14,15 @@ export interface Results {
 
 /** Returns the results of the selected tab. */
 export function useResults(search: MessageSearch): Results {
-  const { messages, closeMatches, threads, tab, type, found } = useStore(search.store);
+  const { messages, closeMatches, threads, context, tab, type, found } = useStore(search.store);
   return useMemo(() => {
     const words = found.split(/[\s"]+/u).filter((word) => word && !/^-|:/.test(word));
     const matchesName = (name: string) => words.some((word) => matchRanges(name, word).length > 0);
     const group = (results: readonly SearchResult[]) =>
-      tab === "files" ? listFiles(results, type, matchesName) : groupByThread(results, threads);
+      tab === "files"
+        ? listFiles(results, type, matchesName, context)
+        : groupByThread(results, threads, context);
     const [exact, close] = [group(messages), group(closeMatches)];
     return { exact, close, hits: [...exact, ...close].flatMap(({ hits }) => hits) };
-  }, [messages, closeMatches, threads, tab, type, found]);
+  }, [messages, closeMatches, threads, context, tab, type, found]);
 }
