@@ -48,11 +48,20 @@ class SearchScenarioIT {
                      {"kind": "question", "text": "where is the stapler", "answers": [1]},
                      {"kind": "keywords", "text": "正午 昼食", "answers": [1]}]}
         """);
+    // Only its author distinguishes the first message from the ten newer ones.
+    Files.writeString(
+        sets.resolve("team.json"),
+        """
+        {"messages": ["Budget"%s], "authors": ["Mei Tanaka"%s],
+         "queries": [{"kind": "question", "text": "Mei's budget", "answers": [0]}]}
+        """
+            .formatted(", \"Budget\"".repeat(10), ", \"Ken\"".repeat(10)));
 
     BenchmarkResult result =
         BenchRunner.run(folder, BenchRunner.EMBEDDED, "relevance", sets.toString());
 
     assertThat(metric(result, "office_question")).isEqualTo(50);
     assertThat(metric(result, "office_keywords")).isEqualTo(100);
+    assertThat(metric(result, "team_question")).isEqualTo(100);
   }
 }

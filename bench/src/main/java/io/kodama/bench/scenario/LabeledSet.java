@@ -6,15 +6,27 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Messages, and queries whose answers are known. */
-record LabeledSet(String name, List<String> messages, Map<String, List<Query>> queriesByKind) {
+/**
+ * Messages, and queries whose answers are known.
+ *
+ * @param authors the display name of each message's author
+ */
+record LabeledSet(
+    String name,
+    List<String> messages,
+    List<String> authors,
+    Map<String, List<Query>> queriesByKind) {
 
   private static final String EXTENSION = ".json";
+
+  /** Writes all messages of a set without authors. No query contains this name. */
+  private static final String DEFAULT_AUTHOR = "Author0";
 
   /**
    * @param answers indexes into the messages
@@ -41,6 +53,13 @@ record LabeledSet(String name, List<String> messages, Map<String, List<Query>> q
   private static LabeledSet read(Path file) throws IOException {
     JsonNode json = new ObjectMapper().readTree(file.toFile());
     List<String> messages = json.path("messages").valueStream().map(JsonNode::asText).toList();
+    List<String> authors =
+        json.has("authors")
+            ? json.path("authors").valueStream().map(JsonNode::asText).toList()
+            : Collections.nCopies(messages.size(), DEFAULT_AUTHOR);
+    if (authors.size() != messages.size() || authors.stream().anyMatch(String::isBlank)) {
+      throw new IOException(file + ": authors needs one display name for each message");
+    }
     Map<String, List<Query>> queries = new LinkedHashMap<>();
     for (JsonNode query : json.path("queries")) {
       String text = query.path("text").asText();
@@ -61,6 +80,7 @@ record LabeledSet(String name, List<String> messages, Map<String, List<Query>> q
       throw new IOException(file + " needs the arrays messages and queries");
     }
     String name = file.getFileName().toString();
-    return new LabeledSet(name.substring(0, name.length() - EXTENSION.length()), messages, queries);
+    return new LabeledSet(
+        name.substring(0, name.length() - EXTENSION.length()), messages, authors, queries);
   }
 }

@@ -2,10 +2,13 @@ package io.kodama.bench.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kodama.api.model.NewUsersUsersInner;
 import io.kodama.bench.report.NumberFormats;
 import io.kodama.bench.report.ReportTable;
 import io.kodama.bench.report.ResultMetric;
 import io.kodama.bench.scenario.LabeledSet.Query;
+import io.kodama.bench.target.Provisioner;
+import io.kodama.bench.target.Provisioner.Account;
 import io.kodama.bench.wire.KeepAliveHttpClient;
 import java.io.IOException;
 import java.net.URI;
@@ -13,10 +16,10 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Parameters;
 
@@ -51,26 +54,24 @@ public final class RelevanceScenario implements Scenario {
 
   private static ScenarioResult score(ScenarioContext run, List<LabeledSet> sets)
       throws IOException {
-    // Each set has one pair of users for all of its messages, and another for the first half.
-    run.populate(
-        4 * sets.size(),
-        IntStream.range(0, 2 * sets.size())
-            .mapToObj(room -> new int[] {2 * room, 2 * room + 1})
-            .toList());
     URI api = run.target().searchReplicas().getFirst();
+    // Each set has one room for all of its messages, and another for the first half.
+    List<String> readers = new ArrayList<>();
     long sent = 0;
-    for (int room = 0; room < 2 * sets.size(); room++) {
-      List<String> messages = sets.get(room / 2).messages();
-      sent += send(run, api, room, messages.subList(0, messages.size() / (1 + room % 2)));
+    for (LabeledSet set : sets) {
+      for (int count : List.of(set.messages().size(), set.messages().size() / 2)) {
+        readers.add(fillRoom(run, api, set, count));
+        sent += count;
+      }
     }
-    SearchScenario.awaitIndex(run, sent, api, tokenFor(run, 0));
+    SearchScenario.awaitIndex(run, sent, api, readers.getFirst());
     List<ResultMetric> metrics = new ArrayList<>();
     List<List<String>> rows = new ArrayList<>();
     for (LabeledSet set : sets) {
       int room = 2 * sets.indexOf(set);
       run.reportProgress("scoring " + set.name());
-      try (var all = new KeepAliveHttpClient(api, tokenFor(run, room));
-          var half = new KeepAliveHttpClient(api, tokenFor(run, room + 1))) {
+      try (var all = new KeepAliveHttpClient(api, readers.get(room));
+          var half = new KeepAliveHttpClient(api, readers.get(room + 1))) {
         for (Map.Entry<String, List<Query>> kind : set.queriesByKind().entrySet()) {
           double percent = percentAnswered(all, kind.getValue());
           String label = set.name() + " " + kind.getKey();
@@ -98,26 +99,49 @@ public final class RelevanceScenario implements Scenario {
     return new ScenarioResult(metrics, List.of(table), List.of(), run.reconcile(), List.of());
   }
 
-  private static String tokenFor(ScenarioContext run, int room) {
-    return run.members().get(2 * room).token();
-  }
-
-  /** The client ID of a message contains its index. */
-  private static int send(ScenarioContext run, URI api, int room, List<String> messages)
+  /**
+   * Creates a room with the first messages of a set, and returns the token of a reader who is in no
+   * other room. The client ID of a message contains its index.
+   */
+  private static String fillRoom(ScenarioContext run, URI api, LabeledSet set, int count)
       throws IOException {
-    try (var http = new KeepAliveHttpClient(api, tokenFor(run, room))) {
-      for (int i = 0; i < messages.size(); i++) {
-        run.reportProgress("sending message %,d to room %d".formatted(i, room + 1));
+    UUID id = UUID.randomUUID();
+    String prefix = "b" + id.toString().substring(0, 8);
+    Provisioner provisioner = run.target().provisioner();
+    List<String> names = set.authors().stream().distinct().toList();
+    List<Account> members =
+        new ArrayList<>(
+            provisioner.createUsers(
+                names.size(),
+                i ->
+                    new NewUsersUsersInner().username(prefix + "-" + i).displayName(names.get(i))));
+    members.addAll(provisioner.createUsers(prefix + "-r", 1));
+    String room = provisioner.createGroup(prefix, members.stream().map(Account::userId).toList());
+    Map<String, KeepAliveHttpClient> clients = new HashMap<>();
+    try {
+      for (int i = 0; i < count; i++) {
+        run.reportProgress("sending message %,d of %s".formatted(i, set.name()));
+        String author = set.authors().get(i);
+        KeepAliveHttpClient http = clients.get(author);
+        if (http == null) {
+          http = new KeepAliveHttpClient(api, members.get(names.indexOf(author)).accessToken());
+          clients.put(author, http);
+        }
+        UUID clientId = new UUID(id.getMostSignificantBits(), i);
         String body =
             JSON.writeValueAsString(
-                Map.of("client_id", new UUID(room + 1L, i), "content", messages.get(i)));
-        int status = http.post("/api/v1/rooms/" + run.rooms().get(room).id() + "/messages", body);
+                Map.of("client_id", clientId, "content", set.messages().get(i)));
+        int status = http.post("/api/v1/rooms/" + room + "/messages", body);
         if (status != 202) {
           throw new IOException("sending message %d returned HTTP %d".formatted(i, status));
         }
       }
+    } finally {
+      for (KeepAliveHttpClient http : clients.values()) {
+        http.close();
+      }
     }
-    return messages.size();
+    return members.getLast().accessToken();
   }
 
   private static double percentAnswered(KeepAliveHttpClient http, List<Query> queries)
