@@ -31,13 +31,14 @@ test("an administrator tests and connects a model, and forbids it in a channel",
   model.transcribe = () => "";
   await button(page, "Test connection").click();
   await expect(result).toContainText("The server accepted a sample");
-  await button(page, "Save").first().click();
-  await page.getByText("Saved", { exact: true }).waitFor();
+  await expect(result).toBeInViewport({ ratio: 1 });
   await checkScreen(page, "model-settings");
   await page.setViewportSize({ width: 360, height: 800 });
   await expect.poll(() => overflowing(page)).toEqual([]);
   await expect.poll(() => clipped(page)).toEqual([]);
   await page.setViewportSize({ width: 1280, height: 800 });
+  await button(page, "Save").first().click();
+  await page.getByText("Saved", { exact: true }).waitFor();
 
   await page.getByRole("link", { name: "Back to chat" }).click();
   await page.getByRole("link", { name: /legal/ }).first().click();

@@ -13,6 +13,11 @@ import { useConfigForm } from "./ConfigForm";
 
 type Report = ConnectionReport | LdapTestResult | ModelTestResult;
 
+/** The button is at the end of a long form, so its result can appear behind the Save bar. */
+function reveal(result: HTMLElement | null): void {
+  result?.scrollIntoView?.({ block: "center" });
+}
+
 /** Tests the form's values without saving them. The result disappears when they change. */
 export function TestButton({ test }: { readonly test: (values: ConfigValues) => Promise<Report> }) {
   const t = useT();
@@ -29,7 +34,7 @@ export function TestButton({ test }: { readonly test: (values: ConfigValues) => 
       </Button>
       <div aria-live="polite" className="order-last w-full">
         {result?.of === changes && (
-          <ol aria-label={t("config.test")} className="mt-2 space-y-1.5 text-sm">
+          <ol ref={reveal} aria-label={t("config.test")} className="mt-2 space-y-1.5 text-sm">
             {result.report.steps.map(({ name, ok, warning, detail }) => (
               <CheckResult
                 key={name}

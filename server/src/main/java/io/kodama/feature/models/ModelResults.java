@@ -9,6 +9,7 @@ import io.kodama.core.rest.RequestScope;
 import io.kodama.model.UserId;
 import io.kodama.platform.capacity.Cancellation;
 import io.kodama.platform.capacity.FairShare;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.capacity.OverloadException;
 import io.kodama.platform.capacity.Requester;
 import io.kodama.platform.http.ErrorReason;
@@ -43,7 +44,7 @@ public final class ModelResults<V> {
 
   static final Duration MAX_AGE = Duration.ofHours(6);
   private static final Duration MAX_WAIT = Duration.ofSeconds(10);
-  private static final int MAX_CHARACTERS = 2 << 20;
+  private static final int MAX_CHARACTERS = HeapShare.MODEL_RESULT_CACHE.count(Character.BYTES) / 3;
 
   /** The memory of an entry and its key, in characters. */
   private static final int ENTRY_WEIGHT = 150;

@@ -50,8 +50,6 @@ public record ModelSettings(
           "",
           text(),
           "The name of the language model at model.url. If empty, translations and summaries are off.");
-  private static final Setting<String> KEY =
-      GROUP.secretFor("model.key", List.of(URL), "The API key for model.url, if it needs one.");
   private static final Setting<Integer> CONTEXT =
       GROUP.add(
           "model.context",
@@ -72,6 +70,9 @@ public record ModelSettings(
               "",
               BASE_URL,
               "The OpenAI-compatible API for transcripts. Defaults to model.url."));
+  private static final Setting<String> KEY =
+      GROUP.secretFor(
+          "model.key", List.of(URL, SPEECH_URL), "The API key for model.url, if it needs one.");
   private static final Setting<String> SPEECH_KEY =
       GROUP.secretFor(
           "model.speech-key",

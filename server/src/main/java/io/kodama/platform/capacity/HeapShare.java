@@ -55,6 +55,8 @@ public enum HeapShare {
   TOKEN_CACHE(8),
   SCAN_RESULT_CACHE(2),
   OAUTH_CLIENT_CACHE(2),
+  /** Translations, summaries and the outcomes of transcriptions, with a third each. */
+  MODEL_RESULT_CACHE(24),
   RATE_LIMIT_KEYS(15),
   DELIVERY_RECEIPTS(10),
   /** Delivery hints that wait for Redis. */
