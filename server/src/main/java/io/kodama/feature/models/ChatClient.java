@@ -64,7 +64,8 @@ final class ChatClient implements ChatModel {
     long unused = context - estimate(instructions, input) - maxOutputTokens;
     int limit = maxOutputTokens + (reasons ? Math.clamp(unused, 0, REASONING_TOKENS) : 0);
     JsonNode response = send(instructions, input, schema, limit);
-    if (wasTruncated(response.at("/usage/prompt_tokens").asLong(), instructions + "\n" + input)) {
+    if (wasTruncated(response.at("/usage/prompt_tokens").asLong(), instructions + "\n" + input)
+        || exceededOllamaContext(response)) {
       throw new ModelException(Reason.TOO_LONG, "The endpoint dropped a part of the input.");
     }
     JsonNode choice = response.at("/choices/0");
@@ -156,6 +157,24 @@ final class ChatClient implements ChatModel {
     return promptTokens >= context - 1
         || promptTokens < TokenEstimate.atLeast(prompt)
         || (powerOfTwo >= 1024 && promptTokens <= powerOfTwo + 3);
+  }
+
+  /**
+   * If its context fills up during the answer, Ollama drops a part of the input and continues. Only
+   * its list of loaded models tells the size of that context.
+   */
+  private boolean exceededOllamaContext(JsonNode response) {
+    if (!response.path("system_fingerprint").asText().equals("fp_ollama")) {
+      return false;
+    }
+    JsonNode loaded;
+    try {
+      loaded = http.send(endpoint.root().request("/api/ps")).path("models");
+    } catch (ModelException e) {
+      return false; // A proxy may pass on only the OpenAI-compatible API.
+    }
+    int actual = endpoint.entryIn(loaded, "name").path("context_length").asInt();
+    return actual > 0 && response.at("/usage/total_tokens").asInt() > actual;
   }
 
   private static boolean hasReasoned(JsonNode response) {

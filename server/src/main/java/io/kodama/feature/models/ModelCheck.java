@@ -11,7 +11,6 @@ import io.kodama.platform.outbound.ConnectionReport.StepResult;
 import io.kodama.platform.runtime.Json;
 import io.kodama.platform.runtime.RemoteText;
 import java.io.ByteArrayInputStream;
-import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -157,28 +156,21 @@ final class ModelCheck {
 
   /** Returns the context size that vLLM, llama.cpp or Ollama reports, or 0. */
   private int reportedContext(ModelEndpoint endpoint) {
-    ModelEndpoint root =
-        new ModelEndpoint(
-            URI.create(endpoint.url().toString().replaceFirst("/v1$", "")), "", endpoint.key());
+    ModelEndpoint root = endpoint.root();
     return Stream.<Supplier<JsonNode>>of(
-            () -> entry(find(endpoint, "/models").path("data"), "id").path("max_model_len"),
+            () ->
+                endpoint
+                    .entryIn(find(endpoint, "/models").path("data"), "id")
+                    .path("max_model_len"),
             () -> find(root, "/props").at("/default_generation_settings/n_ctx"),
-            () -> entry(find(root, "/api/ps").path("models"), "name").path("context_length"))
+            () ->
+                endpoint
+                    .entryIn(find(root, "/api/ps").path("models"), "name")
+                    .path("context_length"))
         .mapToInt(source -> source.get().asInt())
         .filter(tokens -> tokens > 0)
         .findFirst()
         .orElse(0);
-  }
-
-  /** Returns the item of a list that describes the language model. */
-  private JsonNode entry(JsonNode list, String nameField) {
-    String name = settings.chat().orElseThrow().name();
-    for (JsonNode item : list) {
-      if (List.of(name, name + ":latest").contains(item.path(nameField).asText())) {
-        return item;
-      }
-    }
-    return MissingNode.getInstance();
   }
 
   private JsonNode find(ModelEndpoint endpoint, String path) {

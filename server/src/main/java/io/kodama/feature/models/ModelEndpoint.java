@@ -1,7 +1,10 @@
 package io.kodama.feature.models;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.net.URI;
 import java.net.http.HttpRequest;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -44,6 +47,21 @@ public record ModelEndpoint(URI url, String name, String key) {
   HttpRequest.Builder request(String path) {
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path));
     return key.isEmpty() ? request : request.header("Authorization", "Bearer " + key);
+  }
+
+  /** Returns the base of the server's own API, beside the OpenAI-compatible one. */
+  ModelEndpoint root() {
+    return new ModelEndpoint(URI.create(url.toString().replaceFirst("/v1$", "")), name, key);
+  }
+
+  /** Returns the item of a server's list that describes this model, or a missing node. */
+  JsonNode entryIn(JsonNode list, String nameField) {
+    for (JsonNode item : list) {
+      if (List.of(name, name + ":latest").contains(item.path(nameField).asText())) {
+        return item;
+      }
+    }
+    return MissingNode.getInstance();
   }
 
   /** Omits the key. */

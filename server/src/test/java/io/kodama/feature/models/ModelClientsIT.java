@@ -115,6 +115,23 @@ class ModelClientsIT {
   }
 
   @Test
+  void shouldDetectThatOllamaDroppedInputDuringItsAnswer() {
+    String response =
+        """
+        {"system_fingerprint": "fp_ollama", "choices": [{"message": {"content": "{}"}}],
+         "usage": {"prompt_tokens": 2990, "total_tokens": 3001}}""";
+    String loaded = "{\"models\": [{\"name\": \"m:latest\", \"context_length\": %d}]}";
+    server.respond(_ -> new Response(200, response));
+    assertThat(complete(chat, 2500)).as("without the list of loaded models").isEmpty();
+
+    server.serve("/api/ps", new Response(200, loaded.formatted(3001)));
+    assertThat(complete(chat, 2500)).isEmpty();
+
+    server.serve("/api/ps", new Response(200, loaded.formatted(3000)));
+    assertFails(chat, 2500, Reason.TOO_LONG);
+  }
+
+  @Test
   void shouldReportFailuresWithoutTheKeyOrTheText() {
     assertFails(Response.error(401, "Incorrect key: k3y"), 1, Reason.REJECTED);
     assertFails(Response.error(400, "Invalid temperature in " + SECRET), 1, Reason.REJECTED);
