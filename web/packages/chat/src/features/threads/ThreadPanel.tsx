@@ -1,8 +1,8 @@
 import type { Room } from "@kodama/client";
 import { IconButton } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
-import { ArrowLeft, Bell, BellOff, X } from "lucide-react";
-import type { ReactNode } from "react";
+import { ArrowLeft, Bell, BellOff, ScrollText, X } from "lucide-react";
+import { type ReactNode, Suspense } from "react";
 import { useChat } from "../../chat/context";
 import { useRoomTitle } from "../../chat/store/names";
 import { useServerList } from "../../chat/store/serverList";
@@ -10,6 +10,7 @@ import { findThread } from "../../chat/store/threads";
 import { useCachedMessage } from "../../chat/store/useCachedMessage";
 import { useAgentThread } from "../agents/agentThreads";
 import { SessionStatus } from "../agents/SessionStatus";
+import { useSummaryDialog } from "../summaries/useSummaryDialog";
 
 /** The thread panel next to its room. On phones it is a separate page. */
 export default function ThreadPanel({
@@ -35,6 +36,7 @@ export default function ThreadPanel({
     chat.threads.list,
     (all) => findThread(all, room.roomId, rootSeq) !== undefined,
   );
+  const summary = useSummaryDialog(room);
   return (
     <>
       <header className="flex min-h-13 shrink-0 items-center gap-1 py-1.5 pe-1 ps-1 md:min-h-14 md:pe-3 md:ps-5">
@@ -50,6 +52,16 @@ export default function ThreadPanel({
           </p>
         </div>
         <SessionStatus status={agent?.status} />
+        {root?.replies && summary.open && (
+          <IconButton
+            label={t("summarize.action")}
+            aria-haspopup="dialog"
+            onClick={() => summary.open?.({ threadSeq: rootSeq })}
+            className="max-md:size-11"
+          >
+            <ScrollText size={19} strokeWidth={1.75} aria-hidden="true" />
+          </IconButton>
+        )}
         {root?.replies && room.role !== null && (
           <IconButton
             label={t(follows ? "thread.unfollow" : "thread.follow")}
@@ -69,6 +81,7 @@ export default function ThreadPanel({
         </IconButton>
       </header>
       {children}
+      <Suspense>{summary.dialog}</Suspense>
     </>
   );
 }

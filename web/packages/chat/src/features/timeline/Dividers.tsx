@@ -62,7 +62,13 @@ function dayOf(row: Row): number | null {
   return row.kind === "bubble" ? row.bubble.day : null;
 }
 
-export function UnreadDivider({ count }: { readonly count: number }) {
+export function UnreadDivider({
+  count,
+  onSummarize,
+}: {
+  readonly count: number;
+  readonly onSummarize?: (() => void) | undefined;
+}) {
   const t = useT();
   return (
     <div
@@ -71,6 +77,16 @@ export function UnreadDivider({ count }: { readonly count: number }) {
     >
       <span className="h-px flex-1 bg-current/45" />
       <h2>{t("history.new", { count })}</h2>
+      {onSummarize && (
+        <button
+          type="button"
+          aria-haspopup="dialog"
+          onClick={onSummarize}
+          className="-my-1 h-7 shrink-0 rounded-full border border-current/45 px-3 hover:bg-wash"
+        >
+          {t("summarize.action")}
+        </button>
+      )}
       <span className="h-px flex-1 bg-current/45" />
     </div>
   );

@@ -7,6 +7,7 @@ import { useStore } from "zustand";
 import { useChatState } from "../../chat/context";
 import { handleArrowKeys } from "../messages/messageFocus";
 import { useGoToMessage } from "../messages/navigation";
+import { useSummaryDialog } from "../summaries/useSummaryDialog";
 import { EmptyRoom, FloatingDay, RoomStartDivider } from "./Dividers";
 import { JumpButton } from "./JumpButton";
 import { useDateJump } from "./jump/useDateJump";
@@ -151,6 +152,7 @@ function List(props: MessageListProps) {
   }, [inView, room, props.onRead, toLatest]);
   const goToMessage = useGoToMessage();
   const dateJump = useDateJump(room, undefined, (seq) => goToMessage(room.roomId, seq));
+  const { open: summarize, dialog: summary } = useSummaryDialog(room);
 
   const top = scrollState.lastOffset() + 8;
   const firstShown = rows[virtualizer.getVirtualItems().find(({ end }) => end > top)?.index ?? 0];
@@ -220,12 +222,15 @@ function List(props: MessageListProps) {
               scroller={scroller}
               newCount={line?.count ?? 0}
               onDayClick={dateJump.open}
+              onSummarize={
+                line && summarize ? () => summarize({ afterSeq: line.since - 1 }) : undefined
+              }
             />
           </CoveredContext>
           <div ref={pane} className="pointer-events-none absolute inset-0 z-20" />
         </div>
       </div>
-      <Suspense>{!isHidden && dateJump.dialog}</Suspense>
+      <Suspense>{!isHidden && (dateJump.dialog ?? summary)}</Suspense>
       {opened && <JumpButton room={room} view={view} inView={inView} onJump={skipToLatest} />}
     </div>
   );

@@ -29,6 +29,7 @@ export function VisibleRows({
   scroller,
   newCount,
   onDayClick,
+  onSummarize,
 }: {
   readonly room: Room;
   readonly view: TimelineView;
@@ -40,6 +41,8 @@ export function VisibleRows({
   /** The count shown on the unread divider. */
   readonly newCount: number;
   readonly onDayClick: (day: Date) => void;
+  /** Summarizes the messages after the unread divider, if a model is available. */
+  readonly onSummarize: (() => void) | undefined;
 }) {
   const sizer = useBubbleSizing(layout, scroller);
   const { readers, at } = useReaders(room, view, events);
@@ -56,7 +59,7 @@ export function VisibleRows({
           </Suspense>
         );
       case "new":
-        return <UnreadDivider count={newCount} />;
+        return <UnreadDivider count={newCount} onSummarize={onSummarize} />;
       case "event":
         return <EventLine events={row.events} />;
       case "commandResponse":
