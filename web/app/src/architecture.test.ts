@@ -101,8 +101,9 @@ const FEATURES: Dependencies = {
   search: ["attachments", "integrations", "listdetail", "messages", "users"],
   settings: ["attachments", "compliance", "emoji", "mcp", "moderation", "signin", "users"],
   signin: [],
+  summaries: ["messages", "model"],
   tasks: [],
-  threads: ["agents", "composer", "integrations", "messages", "timeline"],
+  threads: ["agents", "composer", "integrations", "messages", "summaries", "timeline"],
   timeline: [
     "agents",
     "attachments",
@@ -113,6 +114,7 @@ const FEATURES: Dependencies = {
     "messages",
     "rooms",
     "search",
+    "summaries",
     "tasks",
     "translations",
     "users",
