@@ -12,6 +12,9 @@ import io.kodama.feature.models.Models;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.platform.http.ErrorReason;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,9 +31,13 @@ record TranslationBatch(
     Models models,
     ModelResults<TextResult> results,
     StoredMessages stored,
+    InstantSource clock,
     ApiRequest request,
     RoomId room,
     TargetLanguage target) {
+
+  /** A call that starts this soon after the request's own check needs no further queries. */
+  static final Duration CHECK_LIFETIME = Duration.ofMillis(100);
 
   /** Queued work has lost its message or its reader. Another reader's request queues it again. */
   private static final class OutdatedException extends RuntimeException {
@@ -42,12 +49,14 @@ record TranslationBatch(
   }
 
   List<TranslationView> translate(Collection<Long> seqs) {
+    Instant checkedAt = clock.instant();
     ChatModel model = models.chat(request, room);
     List<Message> messages = read(seqs);
     Map<SourceText, CompletableFuture<TextResult>> started = new HashMap<>();
     for (Message message : messages) {
       for (SourceText text : SourceText.of(message)) {
-        started.computeIfAbsent(text, _ -> start(model, message.seq(), text));
+        Runnable check = () -> requireCurrent(message.seq(), text, checkedAt);
+        started.computeIfAbsent(text, _ -> start(model, text, check));
       }
     }
     boolean waits = !started.values().stream().allMatch(Future::isDone);
@@ -69,7 +78,7 @@ record TranslationBatch(
         .toList();
   }
 
-  private CompletableFuture<TextResult> start(ChatModel model, long seq, SourceText source) {
+  private CompletableFuture<TextResult> start(ChatModel model, SourceText source, Runnable check) {
     MaskedText masked = new MaskedText(source.text(), source.mentions());
     if (!target.mayDifferFrom(masked.text())) {
       return CompletableFuture.completedFuture(new TextResult.Unchanged());
@@ -78,13 +87,16 @@ record TranslationBatch(
       return results.get(
           request.userId(),
           List.of(room, target.tag(), source.text(), source.mentions()),
-          () -> TextTranslator.translate(masked, target, model, () -> requireCurrent(seq, source)));
+          () -> TextTranslator.translate(masked, target, model, check));
     } catch (ApiException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
-  private void requireCurrent(long seq, SourceText source) {
+  private void requireCurrent(long seq, SourceText source, Instant checkedAt) {
+    if (Duration.between(checkedAt, clock.instant()).abs().compareTo(CHECK_LIFETIME) < 0) {
+      return;
+    }
     try {
       var _ = models.chat(request, room);
     } catch (ApiException _) {

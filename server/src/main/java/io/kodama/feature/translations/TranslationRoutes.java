@@ -12,13 +12,15 @@ import io.kodama.core.store.postgres.StoredMessages;
 import io.kodama.feature.models.ModelResults;
 import io.kodama.feature.models.Models;
 import io.kodama.feature.models.ModelsFeature;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the translations of a room's messages. */
-record TranslationRoutes(Models models, ModelResults<TextResult> results, StoredMessages stored)
+record TranslationRoutes(
+    Models models, ModelResults<TextResult> results, StoredMessages stored, InstantSource clock)
     implements Routes {
 
   private static final int MAX_MESSAGES = 50;
@@ -43,7 +45,7 @@ record TranslationRoutes(Models models, ModelResults<TextResult> results, Stored
                 () -> ApiException.invalid("language must be a BCP 47 tag such as en or zh-Hant"));
     Set<Long> seqs = seqs(RequestFields.required(body.seqs(), "seqs"));
     TranslationBatch batch =
-        new TranslationBatch(models, results, stored, request, request.roomInPath(), target);
+        new TranslationBatch(models, results, stored, clock, request, request.roomInPath(), target);
     return ApiResponse.ok(new TranslationList(batch.translate(seqs)));
   }
 

@@ -19,6 +19,7 @@ public record TranslationsFeature(CoreServices core, ModelsFeature modelsFeature
         new TranslationRoutes(
             models,
             models.results("translations", TextResult::weight),
-            core.database().messages()));
+            core.database().messages(),
+            core.clock()));
   }
 }

@@ -97,6 +97,8 @@ class TranslationsIT {
     model.hang();
     CompletableFuture<TestResponse> response = translateLater(bob);
     await().until(() -> inputs().size() == RUNNING);
+    Instant checkExpiry = ApiFixture.now().plus(TranslationBatch.CHECK_LIFETIME);
+    await().until(() -> ApiFixture.now().isAfter(checkExpiry));
     return response;
   }
 
