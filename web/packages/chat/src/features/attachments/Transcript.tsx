@@ -5,7 +5,9 @@ import { useLoad } from "@kodama/ui/requests";
 import { Captions } from "lucide-react";
 import { useState } from "react";
 import { useChat } from "../../chat/context";
-import { ModelLabel, modelErrorText, useRoomModel } from "../model";
+import { ModelLabel } from "../model/ModelLabel";
+import { modelErrorText } from "../model/modelErrorText";
+import { useRoomModel } from "../model/useModel";
 import { useFileLink } from "./fileLinks";
 import { MAX_WIDTH } from "./imageSize";
 
