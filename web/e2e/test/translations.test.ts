@@ -92,14 +92,19 @@ test("one message is translated with its mention, code and link, and an unfaithf
 });
 
 test("a room translates only what is on screen, and keeps the reading position", async () => {
-  const { ann, name, roomId } = await channel(Array.from({ length: 120 }, (_, i) => `報告です${i + 1}.`));
+  const { ann, name, roomId } = await channel(
+    Array.from({ length: 120 }, (_, i) => `報告です${i + 1}.`),
+  );
   let answer = (): void => undefined;
   const answered = new Promise<void>((resolve) => {
     answer = resolve;
   });
   onTestFinished(answer);
   model.complete = (request) => answered.then(() => translate(request));
-  const page = await open(ann, `/r/${roomId}/60`, { baseURL: server.url, viewport: { width: 360, height: 700 } });
+  const page = await open(ann, `/r/${roomId}/60`, {
+    baseURL: server.url,
+    viewport: { width: 360, height: 700 },
+  });
   await expect(page.locator("article[data-seq='60']")).toBeInViewport();
   // After scrolling, the reading position is the first message that starts on screen.
   const seq = await page.getByRole("log").evaluate(async (log) => {
@@ -157,7 +162,9 @@ test("a failing model and a lost connection each cause one message", async () =>
 
   await page.context().setOffline(true);
   await button(page, "Try again").click();
-  await expect(page.getByRole("alert").filter({ hasText: "Translation failed" })).toContainText("Check your connection");
+  await expect(page.getByRole("alert").filter({ hasText: "Translation failed" })).toContainText(
+    "Check your connection",
+  );
 
   model.complete = translate;
   await page.context().setOffline(false);
