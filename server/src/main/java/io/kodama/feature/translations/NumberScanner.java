@@ -60,7 +60,7 @@ final class NumberScanner {
    */
   record Quantity(Set<BigDecimal> values, Set<Integer> hours, boolean isRequired) {
     boolean matches(Quantity other) {
-      return hours.isEmpty() || other.hours.isEmpty()
+      return (hours.isEmpty() || other.hours.isEmpty())
           ? values.stream().anyMatch(other.values::contains)
           : !Collections.disjoint(hours, other.hours);
     }
