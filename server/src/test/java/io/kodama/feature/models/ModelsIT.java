@@ -145,6 +145,7 @@ class ModelsIT {
         ApiUser reader = readers.getFirst().withClient(client);
         send(reader, busy, "Still here");
         assertThat(reader.put("/rooms/" + busy + "/messages/2/pin", "").status()).isEqualTo(204);
+        await().untilAsserted(() -> assertThat(api.deliveries.signalsOf(busy)).isNotEmpty());
         await().untilAsserted(() -> assertThat(server.requests()).hasSize(1));
       } finally {
         server.release();
