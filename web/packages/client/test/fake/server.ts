@@ -608,18 +608,16 @@ export class FakeServer {
       "Content-Type": "application/problem+json",
       ...((status === 429 || status === 503) && { "Retry-After": "2" }),
     };
-    response
-      .writeHead(status, headers)
-      .end(
-        JSON.stringify({
-          type: "about:blank",
-          status,
-          title: "No",
-          detail: "Not now",
-          code,
-          message,
-        }),
-      );
+    response.writeHead(status, headers).end(
+      JSON.stringify({
+        type: "about:blank",
+        status,
+        title: "No",
+        detail: "Not now",
+        code,
+        message,
+      }),
+    );
   }
 }
 
