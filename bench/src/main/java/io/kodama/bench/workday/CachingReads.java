@@ -52,7 +52,7 @@ final class CachingReads {
         operation,
         Route.STATE,
         STATE
-            + "blocks,groups,mentions,notifications,requests,saved,scheduled,self,sidebar,threads,drafts");
+            + "blocks,groups,mentions,model,notifications,requests,saved,scheduled,self,sidebar,threads,drafts");
     profiles.fetchChanges(operation);
     verify(operation, shown);
     for (RoomState state : rooms) {
