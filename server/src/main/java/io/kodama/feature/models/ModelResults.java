@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Scheduler;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.RequestScope;
 import io.kodama.model.UserId;
@@ -87,6 +88,7 @@ public final class ModelResults<V> {
   private static Caffeine<Object, Object> newCache(Duration maxAge, InstantSource clock) {
     return Caffeine.newBuilder()
         .executor(Runnable::run)
+        .scheduler(Scheduler.systemScheduler()) // An idle cache must not keep a deleted text.
         .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()))
         .expireAfterWrite(maxAge);
   }
