@@ -1,5 +1,6 @@
 package io.kodama.feature.summaries;
 
+import io.kodama.feature.models.LanguageTags;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.audit.Exemption;
@@ -28,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 record SummaryRoutes(
     ConversationReader reader, RoomAccess access, Models models, ModelResults<Answer> answers)
     implements Routes {
-
-  private static final int MAX_LANGUAGE_LENGTH = 35;
 
   record SummaryRequest(
       @Nullable String language,
@@ -146,25 +145,11 @@ record SummaryRoutes(
       throw ApiException.invalid("Send either thread_seq or after_seq.");
     }
     return new Query(
-        languageName(RequestFields.required(body.language(), "language")),
+        LanguageTags.require(body.language()).getDisplayName(Locale.ENGLISH),
         isThread,
         isThread
             ? RequestFields.seq(body.threadSeq(), "thread_seq")
             : RequestFields.seq(body.afterSeq(), "after_seq"),
         body.upToSeq() == null ? Long.MAX_VALUE : RequestFields.seq(body.upToSeq(), "up_to_seq"));
-  }
-
-  /** Returns the English name, without the tag's variants and extensions, which are free text. */
-  private static String languageName(String tag) {
-    Locale locale;
-    try {
-      locale = new Locale.Builder().setLanguageTag(tag).setVariant("").clearExtensions().build();
-    } catch (IllformedLocaleException malformed) {
-      locale = Locale.ROOT;
-    }
-    if (tag.length() > MAX_LANGUAGE_LENGTH || locale.getLanguage().isEmpty()) {
-      throw ApiException.invalid("language must be a BCP 47 tag, such as en or zh-Hant");
-    }
-    return locale.getDisplayName(Locale.ENGLISH);
   }
 }

@@ -1,5 +1,6 @@
 package io.kodama.feature.translations;
 
+import io.kodama.feature.models.LanguageTags;
 import java.lang.Character.UnicodeScript;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -11,8 +12,6 @@ import java.util.Set;
 
 /** The reader's language, and what the script of a text proves about it. */
 record TargetLanguage(Locale locale) {
-
-  private static final int MAX_TAG_LENGTH = 35;
 
   /** The languages whose script identifies them. */
   private static final Map<String, UnicodeScript> UNIQUE_SCRIPTS =
@@ -29,29 +28,8 @@ record TargetLanguage(Locale locale) {
   /** The approximate number of letters that carry as much as a word or a Chinese character. */
   private static final int LETTERS_PER_WORD = 3;
 
-  /**
-   * Parses the BCP 47 tag of a known language. Drops the region, so that readers share results,
-   * except where the written language depends on it.
-   */
   static Optional<TargetLanguage> parse(String tag) {
-    Locale requested;
-    try {
-      requested = new Locale.Builder().setLanguageTag(tag).build();
-    } catch (IllformedLocaleException e) {
-      return Optional.empty();
-    }
-    String code = requested.getLanguage();
-    if (tag.length() > MAX_TAG_LENGTH
-        || requested.getDisplayLanguage(Locale.ENGLISH).equals(code)) {
-      return Optional.empty();
-    }
-    Locale.Builder kept = new Locale.Builder().setLanguage(code).setScript(requested.getScript());
-    if (code.equals("zh") && requested.getScript().isEmpty()) {
-      kept.setScript(Set.of("TW", "HK", "MO").contains(requested.getCountry()) ? "Hant" : "Hans");
-    } else if (code.equals("pt")) {
-      kept.setRegion(requested.getCountry());
-    }
-    return Optional.of(new TargetLanguage(kept.build()));
+    return LanguageTags.parse(tag).map(TargetLanguage::new);
   }
 
   /** Returns the ISO 639 code. */

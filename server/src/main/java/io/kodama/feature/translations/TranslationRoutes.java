@@ -1,5 +1,6 @@
 package io.kodama.feature.translations;
 
+import io.kodama.feature.models.LanguageTags;
 import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
@@ -39,10 +40,7 @@ record TranslationRoutes(
 
   private ApiResponse translate(ApiRequest request) {
     TranslateRequest body = request.body(TranslateRequest.class);
-    TargetLanguage target =
-        TargetLanguage.parse(RequestFields.required(body.language(), "language"))
-            .orElseThrow(
-                () -> ApiException.invalid("language must be a BCP 47 tag such as en or zh-Hant"));
+    TargetLanguage target = new TargetLanguage(LanguageTags.require(body.language()));
     Set<Long> seqs = seqs(RequestFields.required(body.seqs(), "seqs"));
     TranslationBatch batch =
         new TranslationBatch(models, results, stored, clock, request, request.roomInPath(), target);
