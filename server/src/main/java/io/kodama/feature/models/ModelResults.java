@@ -45,11 +45,12 @@ public final class ModelResults<V> {
 
   static final Duration MAX_AGE = Duration.ofHours(6);
   private static final Duration MAX_WAIT = Duration.ofSeconds(10);
-  private static final int MAX_CHARACTERS = HeapShare.MODEL_RESULT_CACHE.count(Character.BYTES) / 3;
+  static final int MAX_CHARACTERS = HeapShare.MODEL_RESULT_CACHE.count(Character.BYTES) / 3;
 
   /** The memory of an entry and its key, in characters. */
   private static final int ENTRY_WEIGHT = 150;
 
+  private final ToIntFunction<V> weight;
   private final ModelQueue queue;
   private final Supplier<?> modelIdentity;
   private final Consumer<UserId> charge;
@@ -71,6 +72,7 @@ public final class ModelResults<V> {
       Supplier<?> modelIdentity,
       Consumer<UserId> charge,
       InstantSource clock) {
+    this.weight = value -> ENTRY_WEIGHT + weight.applyAsInt(value);
     this.queue = queue;
     this.modelIdentity = modelIdentity;
     this.charge = charge;
@@ -79,7 +81,7 @@ public final class ModelResults<V> {
     this.results =
         newCache(MAX_AGE, clock)
             .maximumWeight(MAX_CHARACTERS)
-            .<String, V>weigher((_, value) -> ENTRY_WEIGHT + weight.applyAsInt(value))
+            .<String, V>weigher((_, value) -> this.weight.applyAsInt(value))
             .build();
     this.unreportedFailures =
         newCache(ABANDONED_AFTER, clock).maximumSize(ModelQueue.MAX_WAITING).build();
@@ -145,6 +147,20 @@ public final class ModelResults<V> {
         : unreportedFailures.asMap().remove(key);
   }
 
+  /**
+   * Evicts the oldest results first. A full Caffeine cache would prefer those that were popular,
+   * and reject the new ones before their readers request them.
+   */
+  private synchronized void store(String key, V result) {
+    var size = results.policy().eviction().orElseThrow();
+    var age = results.policy().expireAfterWrite().orElseThrow();
+    long limit = Math.max(0, MAX_CHARACTERS - weight.applyAsInt(result));
+    while (size.weightedSize().orElseThrow() > limit) {
+      results.invalidateAll(age.oldest(1).keySet());
+    }
+    results.put(key, result);
+  }
+
   private static void addTo(MessageDigest digest, @Nullable Object part) {
     if (part instanceof Collection<?> items) {
       digest.update(("[" + items.size() + ":").getBytes(UTF_8));
@@ -198,7 +214,7 @@ public final class ModelResults<V> {
     public void run() {
       try {
         V result = work.call();
-        results.put(key, result);
+        store(key, result);
         unfinished.remove(key);
         complete(result);
       } catch (Exception | Error e) {

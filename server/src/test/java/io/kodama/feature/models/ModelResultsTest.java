@@ -77,6 +77,20 @@ class ModelResultsTest {
   }
 
   @Test
+  void shouldKeepNewResultsWhenTheCacheIsFullOfPopularOnes() {
+    String large = "x".repeat(ModelResults.MAX_CHARACTERS / 100);
+    for (int read = 0; read < 10; read++) {
+      IntStream.range(0, 99).forEach(i -> compute(List.of("old", i), large));
+    }
+    IntStream.range(0, 30).forEach(i -> compute(List.of("new", i), large));
+    charged.clear();
+
+    IntStream.range(0, 30).forEach(i -> compute(List.of("new", i), large));
+
+    assertThat(charged).isEmpty();
+  }
+
+  @Test
   void shouldKeepAFailureOnlyUntilItIsReported() {
     Callable<String> failing =
         () -> {
