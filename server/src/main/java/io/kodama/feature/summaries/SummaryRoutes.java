@@ -1,6 +1,5 @@
 package io.kodama.feature.summaries;
 
-import io.kodama.feature.models.LanguageTags;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.audit.Exemption;
@@ -13,12 +12,12 @@ import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.feature.models.ChatModel;
+import io.kodama.feature.models.LanguageTags;
 import io.kodama.feature.models.ModelException;
 import io.kodama.feature.models.ModelResults;
 import io.kodama.feature.models.Models;
 import io.kodama.feature.summaries.ConversationReader.Conversation;
 import io.kodama.model.RoomId;
-import java.util.IllformedLocaleException;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,5 @@
 package io.kodama.feature.translations;
 
-import io.kodama.feature.models.LanguageTags;
 import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
@@ -10,6 +9,7 @@ import io.kodama.core.rest.Permission;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.postgres.StoredMessages;
+import io.kodama.feature.models.LanguageTags;
 import io.kodama.feature.models.ModelResults;
 import io.kodama.feature.models.Models;
 import io.kodama.feature.models.ModelsFeature;
