@@ -42,7 +42,7 @@ record FileDownloadRoutes(AttachmentServices files, RequestAuthenticator authent
   }
 
   private ApiResponse download(ApiRequest request) {
-    FileId file = FileRoutes.fileInPath(request);
+    FileId file = request.fileInPath();
     UserId reader = authorize(request, file);
     return new FileDownloads(files).serve(request, file, reader);
   }

@@ -181,7 +181,7 @@ public record FileRoutes(
   }
 
   private ApiResponse delete(ApiRequest request) {
-    FileId file = fileInPath(request);
+    FileId file = request.fileInPath();
     return switch (files.store().delete(file, request.userId())) {
       case DeleteResult.DONE -> ApiResponse.noContent();
       case DeleteResult.TAKEN ->
@@ -193,12 +193,7 @@ public record FileRoutes(
     };
   }
 
-  public static FileId fileInPath(ApiRequest request) {
-    return FileId.parse(request.path().getOrDefault("file_id", ""))
-        .orElseThrow(() -> ApiException.malformedId("file_id"));
-  }
-
-  public static ApiException notFound() {
+  static ApiException notFound() {
     return ApiException.notFound("file");
   }
 

@@ -11,7 +11,6 @@ import io.kodama.core.rest.Permission;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.uploads.FileRejectedException;
 import io.kodama.feature.attachments.AttachmentServices;
-import io.kodama.feature.attachments.FileRoutes;
 import io.kodama.feature.attachments.FileStore.ReadableFile;
 import io.kodama.feature.attachments.Transcript;
 import io.kodama.feature.attachments.TranscriptStore;
@@ -59,7 +58,7 @@ record TranscriptRoutes(
     if (!found.isClean() && storage().scanner().policy().isScanning()) {
       requireCleanContent(request, found);
     }
-    Transcript transcript = store.find(found.file()).orElseThrow(FileRoutes::notFound);
+    Transcript transcript = store.find(found.file()).orElseThrow(TranscriptRoutes::fileNotFound);
     return ApiResponse.ok(new TranscriptView("done", transcript.text(), transcript.host()));
   }
 
@@ -95,19 +94,18 @@ record TranscriptRoutes(
   private ReadableFile requireSentFile(ApiRequest request) {
     return files
         .store()
-        .findReadable(
-            List.of(FileRoutes.fileInPath(request)), request.userId(), request.queryFlag("preview"))
+        .findReadable(List.of(request.fileInPath()), request.userId(), request.queryFlag("preview"))
         .stream()
         .filter(ReadableFile::isSent)
         .findFirst()
-        .orElseThrow(FileRoutes::notFound);
+        .orElseThrow(TranscriptRoutes::fileNotFound);
   }
 
   /** Applies the virus scan of a download. */
   private Blob requireCleanContent(ApiRequest request, ReadableFile found) {
     try {
       Blob content =
-          storage().blobs().find(found.file().fileId()).orElseThrow(FileRoutes::notFound);
+          storage().blobs().find(found.file().fileId()).orElseThrow(TranscriptRoutes::fileNotFound);
       if (!found.isClean()) {
         storage()
             .scanner()
@@ -122,7 +120,11 @@ record TranscriptRoutes(
     }
   }
 
+  private static ApiException fileNotFound() {
+    return ApiException.notFound("file");
+  }
+
   private AttachmentServices.Storage storage() {
-    return files.storage().orElseThrow(FileRoutes::notFound);
+    return files.storage().orElseThrow(TranscriptRoutes::fileNotFound);
   }
 }
