@@ -24,6 +24,7 @@ install_environments() { # install_environments NAME...
   ! needs_java_environment "$@" || install_environment java 'JDK 25 and Maven' mvn || return 1
   [[ " $* " != *' node '* ]] || install_environment node 'Node.js 26' node npm npx || return 1
   [[ " $* " != *' actionlint '* ]] || install_environment actionlint actionlint || return 1
+  [[ " $* " != *' ruff '* ]] || install_environment ruff Ruff || return 1
   [[ " $* " != *' llama '* ]] || install_environment llama llama.cpp || return 1
   [[ " $* " != *' ollama '* ]] || install_environment ollama Ollama || return 1
   [[ " $* " != *' whisper '* ]] || install_environment whisper whisper.cpp

@@ -41,9 +41,8 @@ alternative() {
     rabbitmq) echo "put RabbitMQ 3.10 or newer and its Erlang on PATH, or set RABBITMQ_HOME (conda-forge has rabbitmq-server)" ;;
     postgresql) echo "put the programs of PostgreSQL 15 or newer on PATH (conda-forge has postgresql)" ;;
     java17) echo "set JAVA17_HOME to a Java 17, such as DIR/lib/jvm after: micromamba create -p DIR -c conda-forge openjdk=17" ;;
-    actionlint) echo "put actionlint on PATH, or put micromamba on PATH and run: scripts/programs install actionlint" ;;
+    actionlint | ollama | ruff) echo "put $1 on PATH, or put micromamba on PATH and run: scripts/programs install $1" ;;
     llama | whisper) echo "put $1-server on PATH, or put micromamba on PATH and run: scripts/programs install $1" ;;
-    ollama) echo "put ollama on PATH, or put micromamba on PATH and run: scripts/programs install ollama" ;;
     weights) echo "put curl on PATH, allow connections to huggingface.co, and run: scripts/programs install weights" ;;
     slapd) echo "run the tests on Debian or Ubuntu with the package slapd" ;;
     samba) echo "run the tests as root on Debian or Ubuntu with the packages samba-ad-dc and samba-ad-provision" ;;

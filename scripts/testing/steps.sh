@@ -84,6 +84,8 @@ check_manual() { ./kodama manual && cd site && npm test && ../web/node_modules/.
 
 lint_workflows() { "$(scripts/programs path actionlint)" .github/workflows/*.yml; }
 
+lint_python() { "$(scripts/programs path ruff)" check --no-cache --output-format concise deploy/check/kubernetes server/src/test; }
+
 # The JVM archives the classes of a server run when it ends. Servers that tests start then need half the time.
 # The data directory of that run becomes the template for the servers of the browser tests.
 archive_classes() {

@@ -29,6 +29,7 @@ queue_builds_and_linters() {
   fi
   has_tier default || return 0
   ! has actionlint || enqueue workflow-lint "$install_step" - 5 lint_workflows
+  ! has ruff || enqueue python-lint "$install_step" - 1 lint_python
   ! has shellcheck || enqueue shell-lint "$install_step" - 20 lint_shell
   ! has node || enqueue web-lint web-build - 40 nice npm run --prefix web check
 }

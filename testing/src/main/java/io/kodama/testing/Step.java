@@ -25,7 +25,7 @@ record Step(String name, int status, int seconds, int cpuSeconds, int cpuBudgetS
           Pattern.compile("^\\[ERROR] (Crashed tests|Failed to execute goal)"),
           Pattern.compile("^\\[ERROR] \\S"),
           Pattern.compile("^In \\S+ line \\d+:"), // ShellCheck
-          Pattern.compile("^\\S+\\.yml:\\d+:"), // actionlint
+          Pattern.compile("^\\S+\\.(yml|py):\\d+:"), // actionlint, Ruff
           Pattern.compile("error TS\\d+|^\\S+ (lint/|assist/|format |parse )"), // tsc, Biome
           Pattern.compile("^\\w*Error:"));
 

@@ -13,8 +13,18 @@ from pathlib import Path
 MAGIC = 0x67676D6C
 FLOAT32, FLOAT16 = 0, 1
 
-HEADER = """vocab_size max_source_positions d_model encoder_attention_heads encoder_layers
-    max_target_positions d_model decoder_attention_heads decoder_layers num_mel_bins""".split()
+HEADER = [
+    "vocab_size",
+    "max_source_positions",
+    "d_model",
+    "encoder_attention_heads",
+    "encoder_layers",
+    "max_target_positions",
+    "d_model",
+    "decoder_attention_heads",
+    "decoder_layers",
+    "num_mel_bins",
+]
 
 # Applied in this order to each tensor's name.
 RENAMES = {

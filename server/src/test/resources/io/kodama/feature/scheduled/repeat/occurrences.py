@@ -11,8 +11,8 @@ import holidays
 from dateutil import tz
 from dateutil.rrule import DAILY, MONTHLY, WEEKLY, rrule, weekdays
 
-START = datetime(2027, 1, 6)
-END = datetime(2037, 1, 6)
+START = datetime(2027, 1, 6)  # noqa: DTZ001 (rules use local time)
+END = datetime(2037, 1, 6)  # noqa: DTZ001 (rules use local time)
 # Later dates can move back into the ten years.
 SEARCH_END = END + timedelta(days=40)
 YEARS = range(START.year - 1, END.year + 1)
