@@ -28,7 +28,7 @@ final class Numbers {
   /** Returns the required numbers that remain after pairing each with one of the others. */
   private static List<Quantity> unpaired(List<Quantity> numbers, List<Quantity> others) {
     List<Quantity> free = new ArrayList<>(others);
-    free.sort(Comparator.comparing(one -> one.values().size()));
+    free.sort(Comparator.comparingInt(one -> one.values().size()));
     List<Quantity> unpaired = new ArrayList<>();
     for (Quantity number : numbers) {
       if (number.isRequired()) {
