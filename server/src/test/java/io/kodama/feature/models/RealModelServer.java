@@ -31,17 +31,6 @@ final class RealModelServer implements AutoCloseable {
   /** The context of the language model in tokens. It is the minimum of {@code model.context}. */
   static final int CONTEXT = 1024;
 
-  private static final String MODELFILE =
-      """
-      FROM "%s"
-      TEMPLATE \"""{{ range .Messages }}<|im_start|>{{ .Role }}
-      {{ .Content }}<|im_end|>
-      {{ end }}<|im_start|>assistant
-      \"""
-      PARAMETER stop <|im_end|>
-      PARAMETER num_thread 1
-      """;
-
   private final int port = ClusterComponent.freePort();
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -69,7 +58,18 @@ final class RealModelServer implements AutoCloseable {
   /** Starts Ollama without its cloud features, and lets it convert the language model to GGUF. */
   static RealModelServer ollama(Path folder) throws IOException {
     Path weights = locate(Program.WEIGHTS).resolve("HuggingFaceTB/SmolLM2-135M-Instruct");
-    Path modelfile = Files.writeString(folder.resolve("Modelfile"), MODELFILE.formatted(weights));
+    String definition =
+        """
+        FROM "%s"
+        TEMPLATE \"""{{ range .Messages }}<|im_start|>{{ .Role }}
+        {{ .Content }}<|im_end|>
+        {{ end }}<|im_start|>assistant
+        \"""
+        PARAMETER stop <|im_end|>
+        PARAMETER num_thread 1
+        """
+            .formatted(weights);
+    Path modelfile = Files.writeString(folder.resolve("Modelfile"), definition);
     var server = new RealModelServer(folder, "/", port -> ollamaCommand(folder, port, "serve"));
     server.closeOnFailure(
         () ->
@@ -98,12 +98,10 @@ final class RealModelServer implements AutoCloseable {
     String modelfile = ModelHttpClient.parseObject(shown).orElseThrow().path("modelfile").asText();
     String gguf = modelfile.replaceFirst("(?s).*\nFROM ([^\n]*).*", "$1");
     String options =
-        "--host 127.0.0.1 --port %d --offline --threads 1 --parallel 1 --ctx-size %d"
-            + " --chat-template chatml --alias %s";
+        "--offline --parallel 1 --ctx-size %d --chat-template chatml --alias %s"
+            .formatted(CONTEXT, MODEL);
     return new RealModelServer(
-        folder,
-        "/health",
-        port -> command(Program.LLAMA, gguf, options.formatted(port, CONTEXT, MODEL)));
+        folder, "/health", port -> command(Program.LLAMA, gguf, port, options));
   }
 
   /** Starts whisper.cpp for English. To save time, its window is 8 seconds instead of 30. */
@@ -116,14 +114,17 @@ final class RealModelServer implements AutoCloseable {
     String model = folder.resolve("whisper.bin").toString();
     run(new ProcessBuilder("python3", converter.toString(), weights.toString(), model));
     String options =
-        "--host 127.0.0.1 --port %d --threads 1 --audio-ctx 400 --no-flash-attn --no-fallback"
+        "--audio-ctx 400 --no-flash-attn --no-fallback"
             + " --convert --inference-path /v1/audio/transcriptions";
     return new RealModelServer(
-        folder, "/health", port -> command(Program.WHISPER, model, options.formatted(port)));
+        folder, "/health", port -> command(Program.WHISPER, model, port, options));
   }
 
-  private static ProcessBuilder command(Program server, String model, String options) {
+  private static ProcessBuilder command(Program server, String model, int port, String options) {
     ProcessBuilder builder = new ProcessBuilder(locate(server).toString(), "--model", model);
+    builder
+        .command()
+        .addAll(List.of("--host", "127.0.0.1", "--port", String.valueOf(port), "--threads", "1"));
     builder.command().addAll(List.of(options.split(" ")));
     return builder;
   }
