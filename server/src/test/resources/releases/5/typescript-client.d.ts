@@ -1965,7 +1965,10 @@ export interface ProviderProof {
     readonly ticket: string;
 }
 
-export type TeamPermission = "create_channels" | "invite_members" | "invite_guests" | "export_rooms" | "add_webhooks" | "connect_assistants";
+export type TeamPermission = "create_channels" | "invite_members" | "invite_guests" | "export_rooms" | "add_webhooks" | "connect_assistants"
+// now also the permission to use a model
+// because the type lists the rows of the permission table. No method of the client returns it.
+  | "use_model";
 export type CreatedUser = Pick<UserAccount, "userId" | "username" | "guest" | "expiresAt">;
 export interface UserSearch {
     readonly query?: string | undefined;
