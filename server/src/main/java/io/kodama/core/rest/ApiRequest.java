@@ -3,7 +3,6 @@ package io.kodama.core.rest;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Viewer;
 import io.kodama.model.DeviceId;
-import io.kodama.model.FileId;
 import io.kodama.model.Ids;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
@@ -131,11 +130,6 @@ public record ApiRequest(
   public RoomId roomInPath() {
     return RoomId.parse(path.getOrDefault("room_id", ""))
         .orElseThrow(() -> ApiException.malformedId("room_id"));
-  }
-
-  public FileId fileInPath() {
-    return FileId.parse(path.getOrDefault("file_id", ""))
-        .orElseThrow(() -> ApiException.malformedId("file_id"));
   }
 
   /** Returns the sequence number in the path. */

@@ -23,9 +23,9 @@ final class EndpointTable {
     record Found(Endpoint endpoint, Map<String, String> parameters) implements Match {}
 
     /**
-     * @param allowed the methods of the path, in the format of the {@code Allow} header
+     * @param methods those of the path, in the format of the {@code Allow} header
      */
-    record OtherMethod(String allowed) implements Match {}
+    record OtherMethod(String methods) implements Match {}
 
     record NotFound() implements Match {}
   }

@@ -42,7 +42,7 @@ record FileDownloadRoutes(AttachmentServices files, RequestAuthenticator authent
   }
 
   private ApiResponse download(ApiRequest request) {
-    FileId file = request.fileInPath();
+    FileId file = new FileId(request.idInPath("file_id"));
     UserId reader = authorize(request, file);
     return new FileDownloads(files).serve(request, file, reader);
   }

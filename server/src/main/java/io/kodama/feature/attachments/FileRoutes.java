@@ -181,7 +181,7 @@ public record FileRoutes(
   }
 
   private ApiResponse delete(ApiRequest request) {
-    FileId file = request.fileInPath();
+    FileId file = new FileId(request.idInPath("file_id"));
     return switch (files.store().delete(file, request.userId())) {
       case DeleteResult.DONE -> ApiResponse.noContent();
       case DeleteResult.TAKEN ->

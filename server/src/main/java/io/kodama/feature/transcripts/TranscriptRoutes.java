@@ -19,6 +19,7 @@ import io.kodama.feature.models.Models;
 import io.kodama.feature.models.ModelsFeature;
 import io.kodama.feature.models.SpeechModel;
 import io.kodama.model.Attachment;
+import io.kodama.model.FileId;
 import io.kodama.platform.blob.Blob;
 import java.io.IOException;
 import java.util.List;
@@ -94,7 +95,10 @@ record TranscriptRoutes(
   private ReadableFile requireSentFile(ApiRequest request) {
     return files
         .store()
-        .findReadable(List.of(request.fileInPath()), request.userId(), request.queryFlag("preview"))
+        .findReadable(
+            List.of(new FileId(request.idInPath("file_id"))),
+            request.userId(),
+            request.queryFlag("preview"))
         .stream()
         .filter(ReadableFile::isSent)
         .findFirst()
