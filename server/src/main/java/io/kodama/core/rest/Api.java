@@ -237,7 +237,7 @@ public final class Api {
     switch (match) {
       case Match.Found found ->
           front.dispatch(routing, found.endpoint(), found.parameters(), format);
-      case Match.OtherMethod other -> answerOtherMethod(routing, other.methods(), format);
+      case Match.OtherMethod other -> answerOtherMethod(routing, other.allowHeader(), format);
       case Match.NotFound _ ->
           EncodedResponse.write(
               routing.request(), format.apply(ApiException.notFound("call").toResponse()));

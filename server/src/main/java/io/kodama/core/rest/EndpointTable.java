@@ -23,9 +23,9 @@ final class EndpointTable {
     record Found(Endpoint endpoint, Map<String, String> parameters) implements Match {}
 
     /**
-     * @param methods those of the path, in the format of the {@code Allow} header
+     * @param allowHeader the methods of the path, in the format of the {@code Allow} header
      */
-    record OtherMethod(String methods) implements Match {}
+    record OtherMethod(String allowHeader) implements Match {}
 
     record NotFound() implements Match {}
   }
