@@ -46,6 +46,10 @@ final class IntendedChanges {
         ((ObjectNode) holder).put("role", "member");
       }
     }
+    // The permission to use a model is new, and everyone has it by default.
+    if (recorded.get().equals("/users/me") && body.has("permissions")) {
+      body.withArrayProperty("permissions").add("use_model");
+    }
     // Members no longer see each other's external IDs.
     if (recorded.get().matches("/rooms/\\d+/members")) {
       body.path("members").forEach(member -> ((ObjectNode) member).remove("external_id"));
