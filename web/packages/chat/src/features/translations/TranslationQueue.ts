@@ -5,6 +5,7 @@ import type { Chat } from "../../chat/chat";
 import { perChat } from "../../chat/perChat";
 import { refreshModel } from "../model/refreshModel";
 import { isSameText, resultOf, translationsOf } from "./translations";
+import { watchResults } from "./watchResults";
 
 /** The server's limit for one request. */
 const MAX_BATCH = 50;
@@ -30,6 +31,7 @@ class TranslationQueue {
 
   constructor(chat: Chat) {
     this.#chat = chat;
+    watchResults(chat);
     translationsOf(chat).subscribe(({ failures }, before) => {
       for (const roomId of failures === before.failures ? [] : before.failures.keys()) {
         this.#schedule(roomId, BATCH_DELAY_MS);
