@@ -287,4 +287,25 @@ class ConversationSearchTest {
     assertThat(foundWithoutIndexing("projector")).isEmpty();
     assertThat(found("projector")).isEmpty();
   }
+
+  @Test
+  void shouldFindThePastTenseOfAnIrregularVerb() throws IOException {
+    say("Mei", "we bought a new kettle");
+    smallTalk(10);
+    say("Mei", "the kettle is empty");
+
+    assertThat(found("when did they buy the kettle")).startsWith("we bought a new kettle");
+  }
+
+  @Test
+  void shouldFindAllOtherWordsDespiteAMisspelledName() throws IOException {
+    for (int i = 0; i < 30; i++) {
+      List.of("lunch is ready", "all the best", "old friends").forEach(text -> say("Tom", text));
+    }
+    smallTalk(10);
+    say("Elise", "a lovely lunch with my best friends");
+
+    assertThat(found("When did Eliza have lunch with her best friends?"))
+        .startsWith("a lovely lunch with my best friends");
+  }
 }

@@ -116,6 +116,9 @@ public final class QueryTerms {
     Set<String> spellings = new LinkedHashSet<>(List.of(word));
     String original = typed.original(0, word.length());
     Spelling.of(original).forEach(other -> spellings.add(other.text()));
+    if (isEnglishSentence) {
+      spellings.addAll(IrregularVerbs.formsOf(word));
+    }
     List<Integer> prefixes = new ArrayList<>();
     ArabicPrefixes.addLengths(word, prefixes);
     prefixes.forEach(length -> spellings.add(word.substring(length)));

@@ -15,6 +15,9 @@ final class Evidence {
   /** A long query needs no more than the weight of this many words that occur only once. */
   private static final float MAX_REQUIRED_WORDS = 1.8f;
 
+  /** This many terms in one message are no coincidence, even if each is common. */
+  private static final int MIN_KNOWN_WORDS = 3;
+
   private final List<TermMatches> terms;
   private final float[] weights;
   private final BitSet strong = new BitSet();
@@ -106,7 +109,7 @@ final class Evidence {
    * about a person rarely shares more than one word with its answer, so that is enough.
    */
   boolean isSufficient(boolean isByNamedAuthor) {
-    if (isComplete(isByNamedAuthor)) {
+    if (isComplete(isByNamedAuthor) || lacksOnlyUnknownWords()) {
       return true;
     }
     if (isName(terms.size() - 1) && (isSpecific(false) || hasContentWord())) {
@@ -132,6 +135,21 @@ final class Evidence {
             .mapToObj(terms::get)
             .toList();
     return found.size() > 1 || found.stream().anyMatch(term -> !term.isShortWordOfSentence());
+  }
+
+  /** A word that occurs nowhere, such as a misspelled name, must not hide a match of all others. */
+  private boolean lacksOnlyUnknownWords() {
+    int found = 0;
+    for (int term = 0; term < weights.length; term++) {
+      TermMatches matches = terms.get(term);
+      if (!matches.isMinor() && matches.count() > 0) {
+        if (!strong.get(term)) {
+          return false;
+        }
+        found++;
+      }
+    }
+    return found >= MIN_KNOWN_WORDS;
   }
 
   private boolean hasAbsentSubject() {

@@ -24,7 +24,7 @@ record NamedAuthors(List<AuthorName> names, FixedBitSet messages, FixedBitSet in
   private static final double FIRST_PERSON_FACTOR = 2;
 
   private static final List<BytesRef> FIRST_PERSON =
-      Stream.of("i", "my", "ich", "mein", "meine", "私", "僕", "俺", "我")
+      Stream.of("i", "im", "ive", "my", "we", "our", "ich", "mein", "meine", "私", "僕", "俺", "我")
           .map(BytesRef::new)
           .sorted()
           .toList();
