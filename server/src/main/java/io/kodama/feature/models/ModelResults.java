@@ -23,6 +23,7 @@ import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -105,9 +106,7 @@ public final class ModelResults<V> {
    * @throws ApiException 429 or 503, if the daily limit is reached or the queue is full
    */
   public CompletableFuture<V> get(UserId payer, List<?> keyParts, Callable<V> work) {
-    MessageDigest digest = Hashes.sha256();
-    addTo(digest, List.of(modelIdentity.get(), keyParts));
-    String key = HexFormat.of().formatHex(digest.digest());
+    String key = keyOf(keyParts);
     CompletableFuture<V> known = find(key);
     if (known != null) {
       return known;
@@ -115,6 +114,17 @@ public final class ModelResults<V> {
     queue.requireSpace(payer);
     charge.accept(payer);
     return findOrQueue(key, payer, work);
+  }
+
+  /** Like {@link #get}, but starts no work. */
+  public Optional<CompletableFuture<V>> getIfKnown(List<?> keyParts) {
+    return Optional.ofNullable(find(keyOf(keyParts)));
+  }
+
+  private String keyOf(List<?> keyParts) {
+    MessageDigest digest = Hashes.sha256();
+    addTo(digest, List.of(modelIdentity.get(), keyParts));
+    return HexFormat.of().formatHex(digest.digest());
   }
 
   private synchronized CompletableFuture<V> findOrQueue(

@@ -53,11 +53,7 @@ final class Literals {
   static BitSet offsetsIn(String text) {
     BitSet offsets = new BitSet();
     TextSpans.in(text).forEach(span -> offsets.set(span.from(), span.to()));
-    for (InlineElement link : links(text)) {
-      if (isLabelled(link)) {
-        offsets.set(link.end() + "](".length(), link.to() - 1);
-      }
-    }
+    labelledLinks(text).forEach(link -> offsets.set(link.end() + "](".length(), link.to() - 1));
     LINK_TARGET.matcher(text).results().forEach(found -> offsets.set(found.start(1), found.end(1)));
     DOMAIN.matcher(text).results().forEach(found -> offsets.set(found.start(), found.end(1)));
     EMOJI.matcher(text).results().forEach(found -> offsets.set(found.start(), found.end()));
@@ -105,7 +101,7 @@ final class Literals {
     List<String> items = new ArrayList<>();
     TextSpans.in(text)
         .forEach(span -> items.add(span.kind() + " " + text.substring(span.from(), span.to())));
-    links(text).forEach(link -> items.add("link " + isLabelled(link) + " " + link.urlIn(text)));
+    labelledLinks(text).forEach(link -> items.add("link " + link.urlIn(text)));
     LINK_TARGET.matcher(text).results().map(MatchResult::group).forEach(items::add);
     var _ =
         Shortcodes.replace(
@@ -127,14 +123,13 @@ final class Literals {
         .collect(Collectors.toSet());
   }
 
-  private static List<InlineElement> links(String text) {
-    return SyntaxScanner.of(text).elements().stream()
-        .filter(element -> element.kind() == InlineElement.Kind.LINK)
-        .toList();
-  }
-
-  private static boolean isLabelled(InlineElement link) {
-    return link.end() < link.to();
+  /** Any other link is an address of {@link TextSpans}. */
+  private static List<InlineElement> labelledLinks(String text) {
+    return !text.contains("](")
+        ? List.of()
+        : SyntaxScanner.of(text).elements().stream()
+            .filter(link -> link.kind() == InlineElement.Kind.LINK && link.end() < link.to())
+            .toList();
   }
 
   private static boolean isPlausibleName(String name) {

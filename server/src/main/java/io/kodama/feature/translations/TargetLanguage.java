@@ -9,8 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The reader's language, and what the script of a text proves about it. */
-record TargetLanguage(Locale locale) {
+/**
+ * The reader's language, and what the script of a text proves about it.
+ *
+ * @param name in English, such as "Chinese (Traditional)"
+ */
+record TargetLanguage(Locale locale, String name) {
 
   /** The languages whose script identifies them. */
   private static final Map<String, UnicodeScript> UNIQUE_SCRIPTS =
@@ -27,6 +31,10 @@ record TargetLanguage(Locale locale) {
   /** The approximate number of letters that carry as much as a word or a Chinese character. */
   private static final int LETTERS_PER_WORD = 3;
 
+  TargetLanguage(Locale locale) {
+    this(locale, locale.getDisplayName(Locale.ENGLISH));
+  }
+
   static Optional<TargetLanguage> parse(String tag) {
     return LanguageTags.parse(tag).map(TargetLanguage::new);
   }
@@ -38,11 +46,6 @@ record TargetLanguage(Locale locale) {
 
   String tag() {
     return locale.toLanguageTag();
-  }
-
-  /** Returns the name in English, such as "Chinese (Traditional)". */
-  String name() {
-    return locale.getDisplayName(Locale.ENGLISH);
   }
 
   /** Returns whether a model means this language by a tag or an English name. */

@@ -56,7 +56,8 @@ record TranslationBatch(
     for (Message message : messages) {
       for (SourceText text : SourceText.of(message)) {
         Runnable check = () -> requireCurrent(message.seq(), text, checkedAt);
-        started.computeIfAbsent(text, _ -> start(model, text, check));
+        started.computeIfAbsent(
+            text, _ -> results.getIfKnown(keyOf(text)).orElseGet(() -> start(model, text, check)));
       }
     }
     boolean waits = !started.values().stream().allMatch(Future::isDone);
@@ -78,6 +79,10 @@ record TranslationBatch(
         .toList();
   }
 
+  private List<?> keyOf(SourceText source) {
+    return List.of(room, target.tag(), source.text(), source.mentions());
+  }
+
   private CompletableFuture<TextResult> start(ChatModel model, SourceText source, Runnable check) {
     MaskedText masked = new MaskedText(source.text(), source.mentions());
     if (!target.mayDifferFrom(masked.text())) {
@@ -86,7 +91,7 @@ record TranslationBatch(
     try {
       return results.get(
           request.userId(),
-          List.of(room, target.tag(), source.text(), source.mentions()),
+          keyOf(source),
           () -> TextTranslator.translate(masked, target, model, check));
     } catch (ApiException e) {
       return CompletableFuture.failedFuture(e);
