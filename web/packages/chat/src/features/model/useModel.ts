@@ -2,7 +2,6 @@ import type { ModelAccess } from "@kodama/client";
 import { useLoad } from "@kodama/ui/requests";
 import { useChat, useChatState } from "../../chat/context";
 import { modelsIn } from "../../chat/store/models";
-import { refreshModel } from "./refreshModel";
 
 /** Returns the connected models that the user may use. */
 export function useModel(): ModelAccess {
@@ -13,6 +12,7 @@ export function useModel(): ModelAccess {
 export function useRoomModel(roomId: string): ModelAccess {
   const chat = useChat();
   const enabled = useChatState(({ model }) => Boolean(model.chat ?? model.speech));
-  useLoad(() => refreshModel(chat, roomId), [chat, roomId], { enabled });
+  const refresh = async () => (await import("./refreshModel")).refreshModel(chat, roomId);
+  useLoad(refresh, [chat, roomId], { enabled });
   return useChatState((state) => modelsIn(state, roomId));
 }

@@ -3,16 +3,12 @@ import { contextOf, useRouteValue } from "@kodama/ui/browser";
 import { isolateName, Sentence, useT } from "@kodama/ui/i18n";
 import { Languages, LoaderCircle, X } from "lucide-react";
 import { useStore } from "zustand";
+import type { Chat } from "../../chat/chat";
 import { useChat } from "../../chat/context";
 import { modelErrorText } from "../model/modelErrorText";
 import { TextButton } from "./TextButton";
 import { isAboutOneMessage, queueOf } from "./TranslationQueue";
-import {
-  dismissTranslationFailure,
-  retryTranslations,
-  translateRoom,
-  translationsOf,
-} from "./translations";
+import { retryTranslations, translateRoom, translationsOf, without } from "./translations";
 
 /** Below the messages: the host that translates the room, and the room's one error message. */
 export default function TranslationNotice({
@@ -49,7 +45,7 @@ export default function TranslationNotice({
           {(!isOn || isAboutOneMessage(failure)) && (
             <IconButton
               label={t("warning.dismiss")}
-              onClick={() => dismissTranslationFailure(chat, roomId)}
+              onClick={() => dismissFailure(chat, roomId)}
               className="max-md:size-11"
             >
               <X size={16} aria-hidden="true" />
@@ -68,4 +64,15 @@ export default function TranslationNotice({
       )}
     </div>
   );
+}
+
+/** Hides a room's error, and gives up the messages that the user has requested one by one. */
+function dismissFailure(chat: Chat, roomId: string): void {
+  translationsOf(chat).setState(({ choices, results, failures }) => ({
+    choices: without(
+      choices,
+      (choice, id) => choice.roomId === roomId && choice.isOn && !results.has(id),
+    ),
+    failures: without(failures, (_, id) => id === roomId),
+  }));
 }

@@ -147,17 +147,6 @@ export function retryTranslations(chat: Chat, roomId: string): void {
   }));
 }
 
-/** Hides a room's error, and gives up the messages that the user has requested one by one. */
-export function dismissTranslationFailure(chat: Chat, roomId: string): void {
-  translationsOf(chat).setState(({ choices, results, failures }) => ({
-    choices: without(
-      choices,
-      (choice, id) => choice.roomId === roomId && choice.isOn && !results.has(id),
-    ),
-    failures: without(failures, (_, id) => id === roomId),
-  }));
-}
-
 /** Returns a copy of a map without the matching entries. */
 export function without<V>(
   map: ReadonlyMap<string, V>,
