@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class Candidate {
 
   /** A name is rare in the text of messages, but says little about their subject. */
-  private static final double NAME_SHARE = 0.1;
+  private static final double NAME_SHARE = 0.3;
 
   /** A message of this many words loses a tenth of its score. */
   private static final double SHORT_LENGTH = 20;
