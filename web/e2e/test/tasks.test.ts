@@ -228,3 +228,17 @@ test("the React components in the widget finish a task and approve a request", a
   await room.getByRole("dialog").getByRole("button", { name: "Approve" }).click();
   await stored(2).toMatchObject({ status: "approved" });
 });
+
+test("the selected task stays on screen when the cards below it appear", async () => {
+  const { ken, ask, stored } = await team();
+  for (let n = 1; n <= 6; n++) {
+    await ask(`Step ${n}`, [ken], { dueDate: `2099-01-0${n}` });
+  }
+  await stored(6).toBeDefined();
+  const page = await open(ken, "/inbox", NEW_CONTEXT);
+  await rows(page).getByText("Step 1").click();
+
+  await button(message(page, "Step 1"), "Done").waitFor({ state: "attached" });
+  await expect(message(page, "Step 1").getByText("Step 1")).toBeInViewport();
+  await expect(button(message(page, "Step 1"), "Done")).toBeInViewport();
+});

@@ -57,6 +57,21 @@ const many = (count: number, from = 0) =>
   Array.from({ length: count }, (_, i): [string, number] => [`r${from + i}`, 100]);
 
 describe("the scroll anchor", () => {
+  it.each([
+    ["keeps it in view when the rows below it grow", "r4", 160],
+    ["follows a new row", "r5", -540],
+  ])("after a jump to a row near the end, %s", (_, key, top) => {
+    const list = new FakeList(many(5));
+    const anchor = new ScrollAnchor();
+    anchor.toRow("r1", list);
+    anchor.arrived(list);
+
+    list.heights = [...list.heights.filter(([other]) => other !== key), [key, 700]];
+    anchor.rowsChanged(list);
+
+    expect(list.seen("r1")).toBe(top);
+  });
+
   it("follows the end until the user scrolls up", () => {
     const anchor = new ScrollAnchor();
     const list = new FakeList(many(20));

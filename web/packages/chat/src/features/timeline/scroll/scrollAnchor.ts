@@ -31,7 +31,13 @@ type Edges = Pick<ScrollView, "top" | "viewport">;
 
 type Anchor =
   /** Anchored `below` pixels above the end until a row is appended, then at the end. */
-  | { readonly kind: "end"; readonly below: number; readonly lastKey: string | undefined }
+  | {
+      readonly kind: "end";
+      readonly below: number;
+      readonly lastKey: string | undefined;
+      /** The row of a link that opened the list at its end, and the list's height at that time. */
+      readonly link?: { readonly key: string; readonly height: number };
+    }
   /**
    * Anchored to a row's top, measured from the top of the window. After a programmatic scroll,
    * `free` is the minimum gap to the list's top edge, which moves down when a bar appears above it.
@@ -42,6 +48,7 @@ type Anchor =
       readonly top: number;
       readonly free?: number;
       readonly stoppedAt?: number | undefined;
+      readonly isLinked?: boolean;
     };
 
 /** A deviation below this many pixels does not count as user scrolling. */
@@ -107,7 +114,7 @@ export class ScrollAnchor {
     const lead = list.startOf(UNREAD_KEY) === null ? list.lead : leadOf(list.viewport, false);
     this.#anchor =
       top === undefined
-        ? leading(key, { top: list.top, lead })
+        ? { ...leading(key, { top: list.top, lead }), isLinked: true }
         : { kind: "row", key, top: list.top + top, free: top };
     return this.restore(list);
   }
@@ -117,8 +124,12 @@ export class ScrollAnchor {
    * from then on.
    */
   arrived(list: ScrollView): void {
+    const before = this.#anchor;
     if (list.isWhole && isAtEnd(list)) {
       this.#anchorInPlace(list);
+      if (before.kind === "row" && before.isLinked && this.#anchor.kind === "end") {
+        this.#anchor = { ...this.#anchor, link: { key: before.key, height: list.height } };
+      }
     }
   }
 
@@ -144,10 +155,10 @@ export class ScrollAnchor {
 
   /**
    * Call when the virtualizer has scrolled the list. It may have used a stale offset, and missed the end
-   * or the message at which the list has stopped.
+   * or the message at which the list has stopped. It also follows the end away from a linked message.
    */
   adjusted(): void {
-    if (this.atEnd || this.stoppedAt) {
+    if (this.#anchor.kind === "end" || this.#anchor.stoppedAt || this.#anchor.isLinked) {
       this.#position = null;
     }
   }
@@ -165,6 +176,7 @@ export class ScrollAnchor {
   restore(list: ScrollView): boolean {
     if (this.atEnd) {
       this.#stopAtUnseen(list);
+      this.#stopAtLink(list);
     }
     this.#edges = edgesOf(list);
     const requested = this.#targetOffset(list, this.#edges);
@@ -186,6 +198,17 @@ export class ScrollAnchor {
       this.#passedSeq = list.isWhole ? list.lastSeq : Number.POSITIVE_INFINITY;
     }
     this.#anchor = anchorIn(list);
+  }
+
+  /** Stops following the end if growing rows would push a linked message out of view. */
+  #stopAtLink(list: ScrollView): void {
+    const end = this.#anchor;
+    if (end.kind === "end" && end.link && end.lastKey === list.lastKey) {
+      const { key, height } = end.link;
+      if (list.height > height && (list.startOf(key) ?? list.height) < endOf(list)) {
+        this.#anchor = leading(key, list);
+      }
+    }
   }
 
   /** Stops following the end if that would scroll past a message that the user has not seen. */
@@ -254,7 +277,7 @@ function leading(
   key: string,
   { top, lead }: Pick<ScrollView, "top" | "lead">,
   stoppedAt?: number,
-): Anchor {
+): Extract<Anchor, { kind: "row" }> {
   return { kind: "row", key, top: top + lead, free: Math.min(lead, TOP_INSET), stoppedAt };
 }
 
