@@ -242,11 +242,10 @@ public final class PostgresSearchStore implements SearchStore {
     Map<Lookup, Set<UserId>> users = new HashMap<>();
     for (Lookup lookup : lookups) {
       List<NameMatch> matches = found.getOrDefault(lookup.text(), List.of());
-      boolean allowsParts = lookup.canBePart() && matches.stream().noneMatch(NameMatch::isExact);
       users.put(
           lookup,
           matches.stream()
-              .filter(match -> match.isExact() || allowsParts)
+              .filter(match -> match.isExact() || lookup.canBePart())
               .map(NameMatch::user)
               .collect(Collectors.toSet()));
     }

@@ -71,7 +71,7 @@ public interface SearchStore {
 
   /**
    * Returns the users, apart from bots, who have each text as a word of their username or display
-   * name. A text that is no user's whole word can match a part of one, if its lookup allows that.
+   * name. A text can also match a part of a word, if its lookup allows that.
    */
   Map<Lookup, Set<UserId>> findUsersByNameWords(UserId viewer, Set<Lookup> lookups);
 

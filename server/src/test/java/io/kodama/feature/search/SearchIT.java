@@ -241,6 +241,8 @@ class SearchIT {
   @Test
   void shouldFavorTheAuthorThatAQueryNames() {
     ann.patch("/users/me", Map.of("display_name", "鷹司花子 Zuleika"));
+    // A namesake outside the room has the name as a whole word.
+    api.createUser().patch("/users/me", Map.of("display_name", "九条 花子"));
     send(ann, room, "estimate 見積 one");
     send(bob, room, "estimate 見積 two");
     awaitFound(bob, "two", "estimate 見積 two");
