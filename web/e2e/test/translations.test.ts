@@ -2,12 +2,13 @@ import type { Locator, Page } from "@playwright/test";
 import { type Account, account, direct, sendFrames, sendMany } from "../src/accounts.js";
 import {
   button,
-  chooseForMessage,
   chooseFromMenu,
   countNow,
   message,
   messages,
+  messageToolsReady,
   NEW_CONTEXT,
+  openMenu,
   signOut,
 } from "../src/browser.js";
 import { type Completion, ModelServer } from "../src/model-server.js";
@@ -57,6 +58,14 @@ async function channel(contents: readonly string[]) {
 const topOf = (row: Locator) => row.evaluate((element) => element.getBoundingClientRect().top);
 const inputs = () => model.completions.map(({ input }) => input);
 
+/** The item appears once the room's switch has loaded, which can be after the menu has opened. */
+async function translateMessage(page: Page, text: string): Promise<void> {
+  await messageToolsReady(page);
+  await message(page, text).hover();
+  await openMenu(page, () => button(message(page, text), "More").click());
+  await page.getByRole("menuitem", { name: "Translate", exact: true }).click();
+}
+
 async function translateRoom(page: Page, name: string): Promise<void> {
   await chooseFromMenu(page, name, "Translate this conversation");
   await page.getByText("Translating with a model at 127.0.0.1").waitFor();
@@ -71,7 +80,7 @@ test("one message is translated with its mention, code and link, and an unfaithf
   ]);
   const page = await open(ann, `/r/${roomId}`, { baseURL: server.url });
 
-  await chooseForMessage(page, "確認してください", "Translate");
+  await translateMessage(page, "確認してください");
   const row = message(page, "Please check");
   await expect(row).toContainText("Made by a model, at 127.0.0.1");
   await expect(row.locator("[data-typed]")).toHaveAttribute("lang", "en");
@@ -81,7 +90,7 @@ test("one message is translated with its mention, code and link, and an unfaithf
   expect(inputs()).toHaveLength(1);
 
   model.complete = () => ({ source_language: "ja", translation: "The amount is 900" });
-  await chooseForMessage(page, "金額", "Translate");
+  await translateMessage(page, "金額");
   await expect(message(page, "金額は 300 です")).toContainText("Not translated");
 
   await button(row, "Show original").click();
