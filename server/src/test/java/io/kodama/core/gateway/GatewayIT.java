@@ -12,6 +12,8 @@ import io.kodama.client.frame.ErrorCode;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.raw.RawConnection;
 import io.kodama.client.raw.RawFrame;
+import io.kodama.core.auth.AccessTokens.TokenVerifier;
+import io.kodama.core.auth.AccessTokens.Verified;
 import io.kodama.core.gateway.GatewayFixture.AnnouncedGroup;
 import io.kodama.core.store.Actor;
 import io.kodama.model.DeviceId;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
@@ -456,6 +459,41 @@ class GatewayIT {
       assertThat(older.awaitClose(TIMEOUT)).isEqualTo(4409);
       newer.send(new ClientFrame.Ping());
       newer.await(ServerFrame.Pong.class, TIMEOUT);
+    }
+  }
+
+  @Test
+  void shouldNotReplaceAConnectionWithOneThatClosedDuringItsHandshake() throws Exception {
+    UserId alice = fixture.user();
+    CompletableFuture<Thread> handshake = new CompletableFuture<>();
+    CompletableFuture<String> token = new CompletableFuture<>();
+    fixture.tokens.addVerifier(
+        new TokenVerifier() {
+          @Override
+          public boolean handles(String given) {
+            return given.equals("slow-token");
+          }
+
+          @Override
+          public Verified verify(String given) {
+            handshake.complete(Thread.currentThread());
+            return fixture.tokens.verify(token.join());
+          }
+        });
+    try (RawConnection abandoned = fixture.open()) {
+      abandoned.send(new ClientFrame.Hello("slow-token", "phone", true));
+      await().until(handshake::isDone);
+      abandoned.sendFrame(RawFrame.close(1000, "too slow"));
+      abandoned.awaitClose(TIMEOUT);
+    }
+
+    try (RawConnection current = fixture.connect(alice, "phone")) {
+      token.complete(fixture.token(alice));
+      handshake.join().join();
+
+      current.send(new ClientFrame.Ping());
+      current.await(ServerFrame.Pong.class, TIMEOUT);
+      assertThat(current.isClosed()).isFalse();
     }
   }
 

@@ -135,7 +135,7 @@ public final class HandshakeHandler {
     virtualThreads.execute(
         () -> {
           try (var _ = onClose.call(() -> permits.acquire(this))) {
-            authenticateAndJoin(connection, hello);
+            authenticateAndJoin(connection, hello, onClose);
           } catch (OverloadException e) {
             close(connection, CloseCode.TRY_AGAIN_LATER);
           } catch (InterruptedException e) {
@@ -252,7 +252,8 @@ public final class HandshakeHandler {
     connection.shard().execute(() -> connection.sendWelcome(frame));
   }
 
-  private void authenticateAndJoin(GatewayConnection connection, ClientFrame.Hello hello)
+  private void authenticateAndJoin(
+      GatewayConnection connection, ClientFrame.Hello hello, Cancellation onClose)
       throws InterruptedException {
     if (!(tokens.verify(hello.token()) instanceof Verified.Valid valid
         && valid.hasRight(Right.READ))) {
@@ -262,7 +263,8 @@ public final class HandshakeHandler {
     boolean guest = guests.submit(valid.userId());
     Session session =
         new Session(valid.userId(), hello.deviceId(), ports.inbox().gatewayId(), connection.id());
-    if (!connectPresence(connection, session)) {
+    // A connection that its client has abandoned must not replace the device's next one.
+    if (onClose.isCancelled() || !connectPresence(connection, session)) {
       return;
     }
     Identity identity = Identity.of(session, valid, guest);
