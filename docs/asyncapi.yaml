@@ -290,7 +290,7 @@ info:
     | 1013 | Too many devices, the server is overloaded, or the database is unavailable | Yes, with increasing backoff |
     | 4401 | Authentication failed, the token expired, or the session was revoked | With a new token |
     | 4408 | Heartbeat timeout | Yes |
-    | 4409 | Replaced by a newer connection from the same device | No, except once soon after a `hello` that got no response, which the server may have processed late |
+    | 4409 | Replaced by a newer connection from the same device | No, unless your own earlier `hello` may have arrived late, because it got no response or no other client has your device ID. Limit such reconnects. |
     | 4429 | The client reads too slowly | Yes, then send `sync` |
   x-close-codes: [1000, 1002, 1003, 1007, 1009, 1011, 1012, 1013, 4401, 4408, 4409, 4429]
 defaultContentType: application/json

@@ -80,6 +80,7 @@ export class KodamaClient {
       url: options.url ?? webSocketUrl(this.api.baseUrl),
       tokens: session,
       features: featuresOf(options),
+      ownsDevice: options.deviceId === undefined,
       webSocket,
       fetch: options.polling === false ? undefined : this.api.fetch,
       wakeUps: options.wakeUps ?? globalThis,

@@ -13,6 +13,8 @@ export interface ReconnectorOptions {
   readonly url: string;
   readonly tokens: TokenSource;
   readonly features?: readonly string[] | undefined;
+  /** Whether the client generated its device id, so that no other client is expected to use it. */
+  readonly ownsDevice: boolean;
   /** Returns the database epoch for `hello`. */
   readonly epoch?: (() => string) | undefined;
   readonly webSocket: typeof WebSocket;
@@ -36,6 +38,9 @@ const MAX_REJECTED_TOKENS = 3;
 /** After this many consecutive server-requested reconnects, normal backoff applies. */
 const MAX_REDIRECTS = 3;
 
+/** How often in a row a client takes its own device back. Only a copied id makes it stop. */
+const MAX_RECLAIMS = 2;
+
 /** The minimum time between two attempts to renew a token. */
 const MIN_RENEWAL_INTERVAL_MS = 1_000;
 
@@ -49,8 +54,8 @@ interface RetryState {
   redirectAtMs: number | undefined;
   /** The number of server-requested reconnects since the last stable connection. */
   redirects: number;
-  /** Whether a hello was abandoned since the last stable connection. */
-  hasAbandonedHello: boolean;
+  /** How many more replacements may be due to this client's abandoned hellos. */
+  reclaims: number;
   finding?: WebSocketFinding;
 }
 
@@ -92,7 +97,7 @@ export class Reconnector {
       rejections: 0,
       redirectAtMs: undefined,
       redirects: 0,
-      hasAbandonedHello: false,
+      reclaims: this.#initialReclaims,
     };
     while (!this.#isStopped) {
       this.#setConnecting(attempt.backoff.failures + 1);
@@ -122,6 +127,10 @@ export class Reconnector {
     return this.state.get().status === "stopped";
   }
 
+  get #initialReclaims(): number {
+    return this.#options.ownsDevice ? MAX_RECLAIMS : 0;
+  }
+
   #setConnecting(attempt: number): void {
     const before = this.state.get();
     if (before.status !== "connecting" || before.attempt !== attempt) {
@@ -130,19 +139,18 @@ export class Reconnector {
   }
 
   #shouldReconnect(end: ConnectionEnd, attempt: RetryState): boolean {
-    attempt.hasAbandonedHello ||= end.hasAbandonedHello === true;
+    if (end.hasAbandonedHello) {
+      attempt.reclaims ||= 1;
+    }
     if ((end.uptimeMs ?? 0) >= this.#options.timing.stableAfterMs) {
       attempt.backoff.reset();
       attempt.redirects = 0;
-      attempt.hasAbandonedHello = false;
+      attempt.reclaims = this.#initialReclaims;
     }
-    if (end.code === CloseCode.REPLACED) {
-      // A busy server can process this client's abandoned hello after its next one.
-      if (!attempt.hasAbandonedHello) {
-        this.stop("replaced");
-        return false;
-      }
-      attempt.hasAbandonedHello = false;
+    // A hello that this client, or its tab before a reload, abandoned can arrive after the next one.
+    if (end.code === CloseCode.REPLACED && attempt.reclaims-- === 0) {
+      this.stop("replaced");
+      return false;
     }
     if (end.code === CloseCode.UNAUTHENTICATED && attempt.rejections >= MAX_REJECTED_TOKENS) {
       this.stop("unauthenticated");

@@ -141,7 +141,7 @@ describe("disconnecting", () => {
   });
 
   it("should not reconnect after a newer connection replaces the device", async () => {
-    const ann = await new TestClient(server, "ann").online();
+    const ann = await new TestClient(server, "ann", { deviceId: "phone" }).online();
     server.closeAll(4409);
     await until(() =>
       expect(ann.client.connection.get()).toEqual({ status: "stopped", reason: "replaced" }),
@@ -151,6 +151,36 @@ describe("disconnecting", () => {
     await ann.online();
   });
 
+  describe("with a generated device id", () => {
+    let ann: TestClient;
+
+    beforeEach(async () => {
+      ann = await new TestClient(server, "ann").online();
+    });
+
+    async function expectReconnect() {
+      const seen = states(ann.client);
+      server.closeAll(4409);
+      await until(() => expect(seen).toEqual(["waiting 4409", "connecting", "online"]));
+    }
+
+    it("should reconnect whenever a stable connection is replaced", async () => {
+      for (let i = 0; i < 4; i++) {
+        await elapse(FAST.stableAfterMs);
+        await expectReconnect();
+      }
+    });
+
+    it("should stop if it is replaced three times in a row", async () => {
+      await expectReconnect();
+      await expectReconnect();
+      server.closeAll(4409);
+      await until(() =>
+        expect(ann.client.connection.get()).toEqual({ status: "stopped", reason: "replaced" }),
+      );
+    });
+  });
+
   describe("after an abandoned hello", () => {
     let ann: TestClient;
     let seen: string[];
@@ -158,7 +188,7 @@ describe("disconnecting", () => {
     beforeEach(async () => {
       server.faults.incoming = (_, connection) =>
         connection === server.history[0] ? "ignore" : "take";
-      ann = await new TestClient(server, "ann").online();
+      ann = await new TestClient(server, "ann", { deviceId: "phone" }).online();
       seen = states(ann.client);
     });
 
@@ -179,7 +209,7 @@ describe("disconnecting", () => {
   it("should not reconnect if it is replaced after the server rejected a hello", async () => {
     server.faults.incoming = (_, connection) =>
       connection === server.history[0] ? { close: 1013 } : "take";
-    const ann = await new TestClient(server, "ann").online();
+    const ann = await new TestClient(server, "ann", { deviceId: "phone" }).online();
     const seen = states(ann.client);
     server.closeAll(4409);
     await until(() => expect(seen).toEqual(["stopped"]));
