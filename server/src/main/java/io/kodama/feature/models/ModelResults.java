@@ -25,10 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -102,7 +105,9 @@ public final class ModelResults<V> {
    * @param payer the user whose daily limit and share of the queue new work uses
    * @param keyParts the room's ID and everything else that the result depends on. Lists are
    *     compared by their items, and other values by their text.
-   * @return fails with the exception of the work, or with an {@link ApiException} if it was dropped
+   * @return fails with the exception of the work, or with an {@link ApiException} if it was
+   *     dropped. It is cancelled by {@link #cancelUnless}, and the next request then queues it
+   *     again.
    * @throws ApiException 429 or 503, if the daily limit is reached or the queue is full
    */
   public CompletableFuture<V> get(UserId payer, List<?> keyParts, Callable<V> work) {
@@ -119,6 +124,24 @@ public final class ModelResults<V> {
   /** Like {@link #get}, but starts no work. */
   public Optional<CompletableFuture<V>> getIfKnown(List<?> keyParts) {
     return Optional.ofNullable(find(keyOf(keyParts)));
+  }
+
+  /**
+   * Cancels the calling work if its text may no longer be sent. Access and text can change while
+   * work is queued, so call this before each model call.
+   *
+   * @param isCurrent repeats the request's checks. An {@link ApiException} counts as false.
+   */
+  public static void cancelUnless(BooleanSupplier isCurrent) {
+    boolean maySend;
+    try {
+      maySend = isCurrent.getAsBoolean();
+    } catch (ApiException _) {
+      maySend = false; // The error is about one reader, but others may share the work.
+    }
+    if (!maySend) {
+      throw new CancellationException("The text may no longer be sent to the model.");
+    }
   }
 
   private String keyOf(List<?> keyParts) {
@@ -184,7 +207,7 @@ public final class ModelResults<V> {
   /**
    * Waits until all futures are done, the client leaves, or ten seconds have passed. The request
    * gives up its slot of {@code http.max-requests}. Do not call it in a transaction, or in a GET
-   * handler, which cannot give up its slot. The caller must report the failed futures.
+   * handler, which cannot give up its slot.
    *
    * @throws ApiException 429 or 503, if too many requests are waiting
    */
@@ -203,13 +226,9 @@ public final class ModelResults<V> {
         Thread.currentThread().interrupt();
       }
     }
-    for (CompletableFuture<V> future : futures) {
-      if (future.isCompletedExceptionally() && future instanceof ModelResults<?>.Computation seen) {
-        unreportedFailures.asMap().remove(seen.key, seen);
-      }
-    }
   }
 
+  /** Its failure counts as reported when {@link #join} or {@link #exceptionNow} has read it. */
   private final class Computation extends CompletableFuture<V> implements ModelQueue.Task {
     final String key;
     final Callable<V> work;
@@ -227,11 +246,34 @@ public final class ModelResults<V> {
         store(key, result);
         unfinished.remove(key);
         complete(result);
+      } catch (CancellationException _) {
+        unfinished.remove(key);
+        cancel(false);
       } catch (Exception | Error e) {
         unreportedFailures.put(key, this);
         unfinished.remove(key);
         completeExceptionally(e);
       }
+    }
+
+    @Override
+    public V join() {
+      try {
+        return super.join();
+      } catch (CompletionException e) {
+        markReported();
+        throw e;
+      }
+    }
+
+    @Override
+    public Throwable exceptionNow() {
+      markReported();
+      return super.exceptionNow();
+    }
+
+    private void markReported() {
+      unreportedFailures.asMap().remove(key, this);
     }
 
     @Override

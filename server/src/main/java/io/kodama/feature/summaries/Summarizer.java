@@ -64,7 +64,7 @@ record Summarizer(Splitter splitter, Function<List<Entry>, CompletableFuture<Ans
         return;
       }
       CompletableFuture<Answer> call = answers.apply(part);
-      if (!call.isDone()) {
+      if (!call.isDone() || call.isCancelled()) {
         calls.add(call);
         return;
       }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future.State;
 import org.jspecify.annotations.Nullable;
 
 /** Summarizes a thread or a range of a room's messages. */
@@ -47,7 +48,11 @@ record SummaryRoutes(
   /**
    * @param seq the thread's root, or the exclusive start of the room's range
    */
-  private record Query(String language, boolean isThread, long seq, long upToSeq) {}
+  private record Query(String language, boolean isThread, long seq, long upToSeq) {
+    Query upTo(long lastSeq) {
+      return new Query(language, isThread, seq, Math.min(upToSeq, lastSeq));
+    }
+  }
 
   /** A response, and the model calls that it lacks. */
   private record Step(Summary summary, List<CompletableFuture<Answer>> calls) {}
@@ -67,11 +72,11 @@ record SummaryRoutes(
         return ApiResponse.ok(step.summary());
       }
       answers.awaitBriefly(step.calls());
-      step.calls().stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);
+      step.calls().stream()
+          .filter(call -> call.state() == State.FAILED)
+          .forEach(CompletableFuture::join);
       // During the wait, the reader may have left the room, and messages may have been deleted.
-      long upToSeq = step.summary().upToSeq();
-      Query same = new Query(query.language(), query.isThread(), query.seq(), upToSeq);
-      return ApiResponse.ok(advance(request, same).summary());
+      return ApiResponse.ok(advance(request, query.upTo(step.summary().upToSeq())).summary());
     } catch (ModelException failure) {
       throw failure.toApiException();
     } catch (CompletionException failure) {
@@ -83,15 +88,13 @@ record SummaryRoutes(
     }
   }
 
-  private Step advance(ApiRequest request, Query query) {
+  private Step advance(ApiRequest request, Query requested) {
     RoomId room = request.roomInPath();
     Membership member = access.requireMember(room, request.userId());
     ChatModel model = models.chat(request, room);
-    long upToSeq = Math.min(query.upToSeq(), member.head().seq());
-    Conversation read =
-        query.isThread()
-            ? reader.readThread(member, request.viewer(), query.seq(), upToSeq)
-            : reader.readRoom(member, request.viewer(), query.seq(), upToSeq);
+    Query query = requested.upTo(member.head().seq());
+    long upToSeq = query.upToSeq();
+    Conversation read = read(request, member, query);
     int maxPoints = model.fits("", "", 2_500) ? 7 : 3; // leaves most of the context to the input
     Summarizer summarizer =
         new Summarizer(
@@ -99,7 +102,13 @@ record SummaryRoutes(
             part -> {
               Prompt prompt = new Prompt(query.language(), maxPoints, part);
               List<?> key = List.of(room, prompt.instructions(), prompt.input());
-              return answers.get(request.userId(), key, () -> ask(model, prompt));
+              return answers.get(
+                  request.userId(),
+                  key,
+                  () -> {
+                    ModelResults.cancelUnless(() -> isCurrent(request, query, read));
+                    return ask(model, prompt);
+                  });
             });
     int count = read.entries().size();
     return switch (summarizer.advance(read.entries())) {
@@ -108,6 +117,18 @@ record SummaryRoutes(
       case Summarizer.Pending(var calls, int percent) ->
           new Step(new Summary("pending", upToSeq, count, read.truncated(), percent, null), calls);
     };
+  }
+
+  private Conversation read(ApiRequest request, Membership member, Query query) {
+    return query.isThread()
+        ? reader.readThread(member, request.viewer(), query.seq(), query.upToSeq())
+        : reader.readRoom(member, request.viewer(), query.seq(), query.upToSeq());
+  }
+
+  private boolean isCurrent(ApiRequest request, Query query, Conversation earlier) {
+    RoomId room = request.roomInPath();
+    var _ = models.chat(request, room);
+    return read(request, access.requireMember(room, request.userId()), query).equals(earlier);
   }
 
   private static boolean fits(ChatModel model, Prompt prompt) {

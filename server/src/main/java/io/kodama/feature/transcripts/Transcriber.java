@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -26,13 +27,19 @@ import java.util.function.Supplier;
 record Transcriber(
     TranscriptStore store, ModelResults<Boolean> runs, Supplier<ModelSettings> settings) {
 
-  /** Starts or joins the transcription of a file, and waits briefly for it to end. */
-  CompletableFuture<Boolean> run(SpeechModel model, UserId payer, ReadableFile found, Blob audio) {
+  /**
+   * Starts or joins the transcription of a file, and waits briefly for it to end.
+   *
+   * @param isAllowed repeats the request's access check when the call leaves the queue
+   */
+  CompletableFuture<Boolean> run(
+      SpeechModel model, UserId payer, ReadableFile found, Blob audio, BooleanSupplier isAllowed) {
     CompletableFuture<Boolean> run =
         runs.get(
             payer,
             List.of(found.room(), found.file().fileId()),
             () -> {
+              ModelResults.cancelUnless(isAllowed);
               transcribe(model, found.file(), audio);
               return true;
             });

@@ -78,8 +78,10 @@ record TranscriptRoutes(
           ApiException.Code.TOO_LARGE,
           "A voice message can be transcribed only up to " + MAX_BYTES + " bytes.");
     }
-    var run = transcriber.run(model, request.userId(), found, requireCleanContent(request, found));
-    if (!run.isDone()) {
+    Blob audio = requireCleanContent(request, found);
+    var run =
+        transcriber.run(model, request.userId(), found, audio, () -> isAllowed(request, found));
+    if (!run.isDone() || run.isCancelled()) {
       return ApiResponse.ok(new TranscriptView("pending", null, null));
     }
     if (!run.isCompletedExceptionally()) {
@@ -90,6 +92,11 @@ record TranscriptRoutes(
       case RuntimeException e -> e;
       case Throwable e -> new IllegalStateException("Failed to transcribe " + file.fileId(), e);
     };
+  }
+
+  private boolean isAllowed(ApiRequest request, ReadableFile found) {
+    var _ = models.speech(request, found.room());
+    return true;
   }
 
   private ReadableFile requireSentFile(ApiRequest request) {

@@ -39,15 +39,6 @@ record TranslationBatch(
   /** A call that starts this soon after the request's own check needs no further queries. */
   static final Duration CHECK_LIFETIME = Duration.ofMillis(100);
 
-  /** Queued work has lost its message or its reader. Another reader's request queues it again. */
-  private static final class OutdatedException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
-    OutdatedException() {
-      super("The text may no longer be sent to the model.", null, false, false);
-    }
-  }
-
   List<TranslationView> translate(Collection<Long> seqs) {
     Instant checkedAt = clock.instant();
     ChatModel model = models.chat(request, room);
@@ -55,7 +46,8 @@ record TranslationBatch(
     Map<SourceText, CompletableFuture<TextResult>> started = new HashMap<>();
     for (Message message : messages) {
       for (SourceText text : SourceText.of(message)) {
-        Runnable check = () -> requireCurrent(message.seq(), text, checkedAt);
+        Runnable check =
+            () -> ModelResults.cancelUnless(() -> isCurrent(message.seq(), text, checkedAt));
         started.computeIfAbsent(
             text, _ -> results.getIfKnown(keyOf(text)).orElseGet(() -> start(model, text, check)));
       }
@@ -98,18 +90,12 @@ record TranslationBatch(
     }
   }
 
-  private void requireCurrent(long seq, SourceText source, Instant checkedAt) {
+  private boolean isCurrent(long seq, SourceText source, Instant checkedAt) {
     if (Duration.between(checkedAt, clock.instant()).abs().compareTo(CHECK_LIFETIME) < 0) {
-      return;
+      return true;
     }
-    try {
-      var _ = models.chat(request, room);
-    } catch (ApiException _) {
-      throw new OutdatedException();
-    }
-    if (read(List.of(seq)).stream().noneMatch(now -> SourceText.of(now).contains(source))) {
-      throw new OutdatedException();
-    }
+    var _ = models.chat(request, room);
+    return read(List.of(seq)).stream().anyMatch(now -> SourceText.of(now).contains(source));
   }
 
   /**
@@ -124,11 +110,10 @@ record TranslationBatch(
     List<CompletableFuture<TextResult>> futures = texts.stream().map(started::get).toList();
     boolean isPending = false;
     for (CompletableFuture<TextResult> future : futures) {
-      if (!future.isDone()) {
+      if (!future.isDone() || future.isCancelled()) {
         isPending = true;
       } else if (future.isCompletedExceptionally()) {
         switch (future.exceptionNow()) {
-          case OutdatedException _ -> isPending = true;
           case ApiException e when waited && e.reason() == ErrorReason.MODEL_BUSY ->
               isPending = true;
           case ApiException e -> {

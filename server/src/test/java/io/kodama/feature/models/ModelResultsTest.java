@@ -96,15 +96,18 @@ class ModelResultsTest {
         () -> {
           throw new IOException("down");
         };
-    CompletableFuture<String> missed = results.get(ANN, List.of("missed"), failing);
-    assertThatThrownBy(missed::join).hasMessageEndingWith("down");
+    results.awaitBriefly(List.of(results.get(ANN, List.of("missed"), failing)));
     assertThatThrownBy(() -> compute(List.of("missed"), "up")).hasMessageEndingWith("down");
     assertThat(compute(List.of("missed"), "up")).isEqualTo("up");
 
-    CompletableFuture<String> awaited = results.get(ANN, List.of("awaited"), failing);
-    assertThatThrownBy(awaited::join).hasMessageEndingWith("down");
-    results.awaitBriefly(List.of(awaited));
-    assertThat(compute(List.of("awaited"), "up")).isEqualTo("up");
+    CompletableFuture<String> joined = results.get(ANN, List.of("joined"), failing);
+    assertThatThrownBy(joined::join).hasMessageEndingWith("down");
+    assertThat(compute(List.of("joined"), "up")).isEqualTo("up");
+
+    CompletableFuture<String> inspected = results.get(ANN, List.of("inspected"), failing);
+    results.awaitBriefly(List.of(inspected));
+    assertThat(inspected.exceptionNow()).hasMessage("down");
+    assertThat(compute(List.of("inspected"), "up")).isEqualTo("up");
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.kodama.feature.models;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
@@ -157,6 +158,12 @@ public final class StubModelServer implements AutoCloseable {
   /** Records further POST requests, but does not respond until {@link #release}. */
   public void hang() {
     gate = new CountDownLatch(1);
+  }
+
+  /** Waits until one call is queued behind as many hanging calls as one user can run. */
+  public void awaitQueuedCall(ApiFixture api) {
+    await().until(() -> requests().size() == ModelQueue.MAX_RUNNING_PER_USER);
+    await().until(() -> api.metrics.scrape().contains("kodama_model_queued 1"));
   }
 
   public void release() {

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -167,6 +168,20 @@ class TranscriptsIT {
                 .query(Sql.parse("SELECT FROM file_texts WHERE file_id = " + file))
                 .exists())
         .isFalse();
+  }
+
+  @Test
+  void shouldNotSendAQueuedCallAfterTheRoomForbidsTheModel() {
+    List<FileId> files = Stream.generate(() -> TestVoiceMessages.send(ann, room)).limit(4).toList();
+    model.hang();
+    var readers = files.stream().map(each -> startTranscription(ben, pathOf(each))).toList();
+    model.awaitQueuedCall(api);
+
+    ann.put("/rooms/" + room + "/model", Map.of("allowed", false));
+    model.release();
+
+    assertThat(readers).map(reader -> reader.join().status()).contains(403);
+    assertThat(model.requests()).hasSize(3);
   }
 
   @Test
