@@ -207,7 +207,7 @@ public final class ModelResults<V> {
   /**
    * Waits until all futures are done, the client leaves, or ten seconds have passed. The request
    * gives up its slot of {@code http.max-requests}. Do not call it in a transaction, or in a GET
-   * handler, which cannot give up its slot.
+   * handler, which cannot give up its slot. The caller must report the failed futures.
    *
    * @throws ApiException 429 or 503, if too many requests are waiting
    */
@@ -226,9 +226,14 @@ public final class ModelResults<V> {
         Thread.currentThread().interrupt();
       }
     }
+    for (CompletableFuture<V> future : futures) {
+      if (future.isCompletedExceptionally() && future instanceof ModelResults<?>.Computation seen) {
+        seen.markReported();
+      }
+    }
   }
 
-  /** Its failure counts as reported when {@link #join} or {@link #exceptionNow} has read it. */
+  /** Its failure counts as reported when {@link #join} or {@link #awaitBriefly} has seen it. */
   private final class Computation extends CompletableFuture<V> implements ModelQueue.Task {
     final String key;
     final Callable<V> work;
@@ -264,12 +269,6 @@ public final class ModelResults<V> {
         markReported();
         throw e;
       }
-    }
-
-    @Override
-    public Throwable exceptionNow() {
-      markReported();
-      return super.exceptionNow();
     }
 
     private void markReported() {

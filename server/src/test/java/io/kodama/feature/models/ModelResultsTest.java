@@ -3,6 +3,7 @@ package io.kodama.feature.models;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.kodama.core.rest.ApiException;
 import io.kodama.model.UserId;
@@ -96,7 +97,8 @@ class ModelResultsTest {
         () -> {
           throw new IOException("down");
         };
-    results.awaitBriefly(List.of(results.get(ANN, List.of("missed"), failing)));
+    CompletableFuture<String> missed = results.get(ANN, List.of("missed"), failing);
+    await().until(missed::isDone);
     assertThatThrownBy(() -> compute(List.of("missed"), "up")).hasMessageEndingWith("down");
     assertThat(compute(List.of("missed"), "up")).isEqualTo("up");
 
@@ -104,10 +106,10 @@ class ModelResultsTest {
     assertThatThrownBy(joined::join).hasMessageEndingWith("down");
     assertThat(compute(List.of("joined"), "up")).isEqualTo("up");
 
-    CompletableFuture<String> inspected = results.get(ANN, List.of("inspected"), failing);
-    results.awaitBriefly(List.of(inspected));
-    assertThat(inspected.exceptionNow()).hasMessage("down");
-    assertThat(compute(List.of("inspected"), "up")).isEqualTo("up");
+    CompletableFuture<String> awaited = results.get(ANN, List.of("awaited"), failing);
+    results.awaitBriefly(List.of(awaited));
+    assertThat(awaited).isCompletedExceptionally();
+    assertThat(compute(List.of("awaited"), "up")).isEqualTo("up");
   }
 
   @Test
