@@ -186,13 +186,13 @@ test("the widget shows a forward, votes and confirms in an announcement room", a
   await room.getByRole("button", { name: "Sun, 2 votes" }).waitFor();
   await expect(room.getByRole("button", { pressed: true })).toHaveCount(2);
   await room.getByRole("button", { name: "Confirmed", exact: true }).waitFor();
-  await room.getByRole("button", { name: "Sun" }).press("Enter");
+  await room.getByRole("button", { name: "Sun, 2 votes" }).press("Enter");
   await room
     .getByRole("button", { name: "Sun, 1 vote", pressed: false })
     .and(room.locator(":focus"))
     .waitFor();
   await ann.api.changes.closePoll(roomId, 1);
-  await room.getByRole("button", { name: "Sun", disabled: true }).waitFor();
+  await room.getByRole("button", { name: /^Sun/, disabled: true }).waitFor();
 
   await ann.api.sendMessage(roomId, {
     clientId: crypto.randomUUID(),
