@@ -44,8 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Fills every path that members and anonymous clients control, all at once, on a server process
- * with a heap of 512 MiB. Other users keep sending and reading from the same address. The process
- * exits if it runs out of memory.
+ * with a heap of 512 MiB. Other users keep sending and reading from the address of the stalled
+ * clients. The process exits if it runs out of memory.
  */
 @Tag("system")
 class OverloadIT {
@@ -61,9 +61,13 @@ class OverloadIT {
   @AutoClose private final KodamaProcess server;
   @AutoClose private final StalledClients stalled;
 
-  @AutoClose private final HttpClient http = newHttpClient();
+  /**
+   * The bursts leave idle connections, which the server may close just as they are reused. It
+   * closes only those of the address that holds the most, so the bursts have another address.
+   */
+  @AutoClose private final HttpClient http = newHttpClient("127.0.0.2");
 
-  @AutoClose private final HttpClient bystanderHttp = newHttpClient();
+  @AutoClose private final HttpClient bystanderHttp = newHttpClient("127.0.0.1");
 
   private final URI url;
   private final PlainApiClient api;
@@ -95,8 +99,11 @@ class OverloadIT {
     stalled = new StalledClients(url);
   }
 
-  private static HttpClient newHttpClient() {
-    return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private static HttpClient newHttpClient(String address) {
+    return HttpClient.newBuilder()
+        .version(HttpClient.Version.HTTP_1_1)
+        .localAddress(InetAddress.ofLiteral(address))
+        .build();
   }
 
   /** The members of a room. */
