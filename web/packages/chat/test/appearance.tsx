@@ -31,9 +31,9 @@ export function received(markdown: string): Element {
   const root = createRoot(holder);
   flushSync(() =>
     root.render(
-      <MentionContext value={Mention}>
+      <MentionContext.Provider value={Mention}>
         <Markdown source={source} mentions={mentions} collapsible={false} />
-      </MentionContext>,
+      </MentionContext.Provider>,
     ),
   );
   const copy = holder.cloneNode(true) as Element;

@@ -92,7 +92,7 @@ export function FirstMessageComposer({
   const over = useDroppedFiles(form, attach);
 
   return (
-    <ComposerForm ref={form} text={content} isEmpty={content === ""} onSubmit={send}>
+    <ComposerForm formRef={form} text={content} isEmpty={content === ""} onSubmit={send}>
       <MessageInput
         room={undefined}
         field={field}

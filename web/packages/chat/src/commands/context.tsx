@@ -4,7 +4,7 @@ import {
   createContext,
   type ReactNode,
   Suspense,
-  use,
+  useContext,
   useDeferredValue,
   useMemo,
   useState,
@@ -48,16 +48,16 @@ export function CommandProvider({
     [load, navigate],
   );
   return (
-    <HostContext value={host}>
+    <HostContext.Provider value={host}>
       {children}
       <Suspense>{isReady && dialog}</Suspense>
-    </HostContext>
+    </HostContext.Provider>
   );
 }
 
 /** Returns the context in which a component runs commands. */
 export function useCommandContext(room?: Room): CommandContext {
-  const host = use(HostContext);
+  const host = useContext(HostContext);
   const chat = useChat();
   const t = useT();
   return { ...host, chat, t, room };

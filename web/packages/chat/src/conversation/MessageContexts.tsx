@@ -15,12 +15,14 @@ export function MessageContexts({
   readonly children: ReactNode;
 }) {
   return (
-    <ExtensionsContext value={extensions}>
-      <MentionContext value={UserMention}>
-        <EmojiTextContext value={TextWithEmoji}>
-          <ChannelLabelContext value={ChannelLabel}>{children}</ChannelLabelContext>
-        </EmojiTextContext>
-      </MentionContext>
-    </ExtensionsContext>
+    <ExtensionsContext.Provider value={extensions}>
+      <MentionContext.Provider value={UserMention}>
+        <EmojiTextContext.Provider value={TextWithEmoji}>
+          <ChannelLabelContext.Provider value={ChannelLabel}>
+            {children}
+          </ChannelLabelContext.Provider>
+        </EmojiTextContext.Provider>
+      </MentionContext.Provider>
+    </ExtensionsContext.Provider>
   );
 }

@@ -1,4 +1,4 @@
-import { type ReactNode, use, useId } from "react";
+import { type ReactNode, useContext, useId } from "react";
 import { ChecklistContext } from "./inline";
 import type { Task } from "./tree";
 
@@ -11,7 +11,7 @@ export function ChecklistItem({
   readonly children: ReactNode;
 }) {
   const id = useId();
-  const editable = use(ChecklistContext);
+  const editable = useContext(ChecklistContext);
   const toggle = () => {
     if (editable) {
       const source = editable.source.replace(/\r\n?/g, "\n");

@@ -1,7 +1,7 @@
 import type { Mention } from "@kodama/client";
 import { directionOf, type Language, useT } from "@kodama/ui/i18n";
 import { textDirection } from "@kodama/ui/text";
-import { memo, use, useMemo, useState } from "react";
+import { memo, useContext, useMemo, useState } from "react";
 import { excerptOf } from "./excerpt";
 import { ChecklistContext, renderParagraph } from "./inline";
 import { withMentions } from "./mentions";
@@ -90,7 +90,7 @@ function Text({
   readonly isNote: boolean;
   readonly language: Language | undefined;
 }) {
-  const keywords = use(KeywordContext);
+  const keywords = useContext(KeywordContext);
   const reader = useParser();
   // biome-ignore lint/correctness/useExhaustiveDependencies: with the parser there, it is read anew
   const blocks = useMemo(() => {
@@ -112,9 +112,9 @@ function Text({
       className={language && "[&_.typed]:[unicode-bidi:isolate]"}
       data-typed
     >
-      <ChecklistContext value={onCheck && { source: whole, onCheck }}>
+      <ChecklistContext.Provider value={onCheck && { source: whole, onCheck }}>
         {blocks.map(reader?.renderBlock ?? renderParagraph)}
-      </ChecklistContext>
+      </ChecklistContext.Provider>
     </div>
   );
 }

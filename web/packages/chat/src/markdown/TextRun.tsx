@@ -1,5 +1,5 @@
 import { keywordRanges, splitAtNeutral } from "@kodama/ui/text";
-import { type ComponentType, createContext, Fragment, type ReactNode, use } from "react";
+import { type ComponentType, createContext, Fragment, type ReactNode, useContext } from "react";
 
 /** Supplies the component that renders text with colons, which may contain custom emoji. */
 export const EmojiTextContext = createContext<ComponentType<{ readonly text: string }>>(
@@ -11,8 +11,8 @@ export const KeywordContext = createContext<readonly string[] | undefined>(undef
 
 /** Renders unformatted text, with custom emoji and marked keywords. */
 export function TextRun({ text }: { readonly text: string }): ReactNode {
-  const keywords = use(KeywordContext);
-  const EmojiText = use(EmojiTextContext);
+  const keywords = useContext(KeywordContext);
+  const EmojiText = useContext(EmojiTextContext);
   const plain = (part: string, key: number) =>
     part.includes(":") ? <EmojiText key={key} text={part} /> : part;
   const marked = (part: string) => {

@@ -1,4 +1,4 @@
-import { type ComponentType, createContext, type ReactNode, use } from "react";
+import { type ComponentType, createContext, type ReactNode, useContext } from "react";
 import { TextRun } from "./TextRun";
 import type { Block, Inline } from "./tree";
 
@@ -35,14 +35,14 @@ export function TextLink({ href, children }: LinkProps) {
 export const ChannelLabelContext = createContext<ComponentType<LinkProps>>(TextLink);
 
 function LinkNode({ href, children }: Extract<Inline, { kind: "link" }>) {
-  const ChannelLink = use(ChannelLabelContext);
+  const ChannelLink = useContext(ChannelLabelContext);
   const [first] = children;
   const Shown = first?.kind === "text" && first.text.startsWith("#") ? ChannelLink : TextLink;
   return <Shown href={href}>{children.map(renderInline)}</Shown>;
 }
 
 function MentionNode(props: { readonly text: string; readonly userId: string | null }) {
-  const Shown = use(MentionContext);
+  const Shown = useContext(MentionContext);
   return <Shown {...props} />;
 }
 

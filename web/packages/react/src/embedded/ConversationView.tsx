@@ -47,9 +47,9 @@ export default function ConversationView({ roomId, externalId, extensions, ...re
           className="isolate flex min-h-0 flex-1 flex-col"
         >
           {shownId ? (
-            <CoveredContext value={!isInViewport}>
+            <CoveredContext.Provider value={!isInViewport}>
               <RoomView key={shownId} {...rest} roomId={shownId} />
-            </CoveredContext>
+            </CoveredContext.Provider>
           ) : externalId !== undefined && found === undefined ? (
             <Loading />
           ) : (

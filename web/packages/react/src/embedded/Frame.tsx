@@ -44,11 +44,11 @@ function TranslatedFrame({ chat, connection, showsStatus, children }: Props) {
       )}
       {chat && (
         <ChatProvider value={chat}>
-          <AvatarContext value={chat.avatars}>
-            <PortalContext value={portal}>
+          <AvatarContext.Provider value={chat.avatars}>
+            <PortalContext.Provider value={portal}>
               <Suspense fallback={<Loading />}>{children}</Suspense>
-            </PortalContext>
-          </AvatarContext>
+            </PortalContext.Provider>
+          </AvatarContext.Provider>
         </ChatProvider>
       )}
       <div ref={setPortal} className="relative z-1000" />

@@ -6,7 +6,7 @@ import { IconButton, Loading } from "@kodama/ui";
 import { CoveredContext, NavigationContext, type RoomRoute } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
 import { ArrowLeft } from "lucide-react";
-import { Suspense, use, useId, useRef, useState, useSyncExternalStore } from "react";
+import { Suspense, useContext, useId, useRef, useState, useSyncExternalStore } from "react";
 import { roomNavigation } from "./roomNavigation";
 
 export interface RoomViewProps {
@@ -14,6 +14,9 @@ export interface RoomViewProps {
   readonly onOpenRoom?: ((roomId: string) => void) | undefined;
   readonly onBack?: (() => void) | undefined;
 }
+
+/** React 18 drops `inert={true}`, and React 19 drops `inert=""`. */
+const INERT: object = { inert: "inert" };
 
 /** One room. An open thread or note covers it. */
 export function RoomView({ roomId, onOpenRoom, onBack }: RoomViewProps) {
@@ -34,11 +37,11 @@ export function RoomView({ roomId, onOpenRoom, onBack }: RoomViewProps) {
     requestAnimationFrame(() => document.getElementById(paneId)?.focus({ preventScroll: true }));
   };
   return (
-    <NavigationContext value={navigation}>
+    <NavigationContext.Provider value={navigation}>
       {onBack && <Header room={room} onBack={onBack} />}
       <div className="relative flex min-h-0 flex-1">
-        <div inert={hasPanel} className="flex min-w-0 flex-1">
-          <CoveredContext value={use(CoveredContext) || hasPanel}>
+        <div {...(hasPanel && INERT)} className="flex min-w-0 flex-1">
+          <CoveredContext.Provider value={useContext(CoveredContext) || hasPanel}>
             <RoomPage
               roomId={roomId}
               seq={hasPanel ? undefined : seq}
@@ -47,7 +50,7 @@ export function RoomView({ roomId, onOpenRoom, onBack }: RoomViewProps) {
               messageSlots={MESSAGE_SLOTS}
               Tools={Tools}
             />
-          </CoveredContext>
+          </CoveredContext.Provider>
         </div>
         {hasPanel && (
           <section
@@ -65,7 +68,7 @@ export function RoomView({ roomId, onOpenRoom, onBack }: RoomViewProps) {
           </section>
         )}
       </div>
-    </NavigationContext>
+    </NavigationContext.Provider>
   );
 }
 

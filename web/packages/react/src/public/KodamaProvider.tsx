@@ -1,13 +1,7 @@
 import type { Chat } from "@kodama/chat";
 import type { Message } from "@kodama/client";
-import {
-  type ComponentType,
-  type ReactNode,
-  useEffect,
-  useEffectEvent,
-  useMemo,
-  useState,
-} from "react";
+import { useStableCallback } from "@kodama/ui/browser";
+import { type ComponentType, type ReactNode, useEffect, useMemo, useState } from "react";
 import { KodamaContext, type Runtime } from "./context.js";
 
 export interface KodamaProviderProps {
@@ -38,7 +32,7 @@ export function KodamaProvider(props: KodamaProviderProps): ReactNode {
   const { baseUrl, tokenUrl, language, messageTypes } = props;
   const [runtime, setRuntime] = useState<Runtime>();
   const [session, setSession] = useState<Chat | "signedOut">();
-  const tokenFetch = useEffectEvent<typeof fetch>((...request) =>
+  const tokenFetch = useStableCallback((...request: Parameters<typeof fetch>) =>
     (props.tokenFetch ?? fetch)(...request),
   );
 
@@ -58,7 +52,7 @@ export function KodamaProvider(props: KodamaProviderProps): ReactNode {
     const isSignedOut = session === "signedOut";
     return { runtime, chat: isSignedOut ? undefined : session, isSignedOut, extensions };
   }, [runtime, session, extensions]);
-  return <KodamaContext value={kodama}>{props.children}</KodamaContext>;
+  return <KodamaContext.Provider value={kodama}>{props.children}</KodamaContext.Provider>;
 }
 
 async function loadRuntime(language: string | undefined): Promise<Runtime> {

@@ -1,5 +1,5 @@
 import type { Chat, Extensions } from "@kodama/chat";
-import { createContext, use } from "react";
+import { createContext, useContext } from "react";
 
 export type Runtime = typeof import("../embedded/runtime");
 
@@ -16,7 +16,7 @@ export interface Kodama {
 export const KodamaContext = createContext<Kodama | null>(null);
 
 export function useKodama(): Kodama {
-  const kodama = use(KodamaContext);
+  const kodama = useContext(KodamaContext);
   if (kodama === null) {
     throw new Error("Kodama's components and hooks must be inside a <KodamaProvider>.");
   }

@@ -47,4 +47,5 @@ export {
 export { clearStorage, readStorage, storageKeys, WORKER_CACHE, writeStorage } from "./storage";
 export { tabId, useTabId } from "./tabId";
 export { useNow } from "./useNow";
+export { useStableCallback } from "./useStableCallback";
 export { whenIdle } from "./whenIdle";

@@ -1,4 +1,4 @@
-import { createContext, use, useSyncExternalStore } from "react";
+import { createContext, useContext, useSyncExternalStore } from "react";
 import { pathOf, type Route } from "./routes";
 
 /** Where the user was reading. It is stored in the history entry, so that Back returns there. */
@@ -51,7 +51,7 @@ export const NO_NAVIGATION: Navigation = {
 export const NavigationContext = createContext(NO_NAVIGATION);
 
 export function useNavigation(): Navigation {
-  return use(NavigationContext);
+  return useContext(NavigationContext);
 }
 
 /** Selects a primitive value from the current route, and renders again when it changes. */

@@ -1,5 +1,5 @@
 import { pageAttention } from "@kodama/client";
-import { createContext, use, useCallback, useMemo, useSyncExternalStore } from "react";
+import { createContext, useCallback, useContext, useMemo, useSyncExternalStore } from "react";
 import { host, IS_FRAMED } from "./host";
 
 const attention = pageAttention({ needsFocus: !IS_FRAMED });
@@ -41,7 +41,7 @@ export function usePageActive(): boolean {
       // Radix sets this while a modal dialog is open. That of another application may contain the chat.
       (host.isEmbedded || document.body.style.pointerEvents !== "none"),
   );
-  return !use(CoveredContext) && isAttended;
+  return !useContext(CoveredContext) && isAttended;
 }
 
 function subscribeNetwork(listener: () => void): () => void {

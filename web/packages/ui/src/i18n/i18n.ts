@@ -1,5 +1,5 @@
 import { importTexts } from "virtual:texts";
-import { createContext, createElement, type ReactNode, use } from "react";
+import { createContext, createElement, type ReactNode, useContext } from "react";
 import { create } from "zustand";
 import { readStorage, writeStorage } from "../browser/storage";
 import { createTranslator, type Language, type Texts, type Translate } from "./format";
@@ -82,7 +82,7 @@ export function LanguageProvider({ children }: { readonly children: ReactNode })
  * than a store.
  */
 export function useCurrentLanguage(): Language {
-  return use(LanguageContext) ?? useLanguage.getState().language;
+  return useContext(LanguageContext) ?? useLanguage.getState().language;
 }
 
 /** Returns the translator for the current language. */

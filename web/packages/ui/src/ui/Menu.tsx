@@ -7,7 +7,7 @@ import {
   createContext,
   type ReactElement,
   type ReactNode,
-  use,
+  useContext,
   useEffect,
   useId,
   useRef,
@@ -44,13 +44,16 @@ export function Menu({
 
   const buttonSlot = cloneElement(trigger, {
     id,
-    ref: button,
     "aria-haspopup": "menu",
     "aria-expanded": open !== null,
-    onClick: (event) => setOpen(open ? null : event.detail === 0 ? "byKey" : "byPointer"),
+    onClick: ({ currentTarget, detail }) => {
+      button.current = currentTarget;
+      setOpen(open ? null : detail === 0 ? "byKey" : "byPointer");
+    },
     onKeyDown: (event) => {
       if (event.key === "ArrowDown") {
         event.preventDefault();
+        button.current = event.currentTarget;
         setOpen("byKey");
       }
     },
@@ -131,7 +134,7 @@ export function MenuPopup({
             }
           }}
         >
-          <MenuContext value={{ submenu, show, close }}>{children}</MenuContext>
+          <MenuContext.Provider value={{ submenu, show, close }}>{children}</MenuContext.Provider>
         </Radix.Content>
       </Radix.Portal>
     </Radix.Root>
@@ -152,7 +155,7 @@ export function MenuItem({
   readonly onSelect: () => void;
   readonly children: ReactNode;
 }) {
-  const { submenu, close } = use(MenuContext);
+  const { submenu, close } = useContext(MenuContext);
   return submenu ? null : (
     <Radix.Item
       aria-keyshortcuts={press}
@@ -174,7 +177,7 @@ export function MenuItem({
 }
 
 export function MenuSeparator() {
-  return use(MenuContext).submenu ? null : <hr className="mx-2 my-1.5 border-line" />;
+  return useContext(MenuContext).submenu ? null : <hr className="mx-2 my-1.5 border-line" />;
 }
 
 /**
@@ -190,7 +193,7 @@ export function Submenu({
   readonly icon?: ReactNode;
   readonly children: ReactNode;
 }) {
-  const menu = use(MenuContext);
+  const menu = useContext(MenuContext);
   const isOpen = menu.submenu === label;
   return menu.submenu && !isOpen ? null : (
     <>
@@ -211,10 +214,10 @@ export function Submenu({
         {!isOpen && <ChevronRight size={15} aria-hidden="true" />}
       </Radix.Item>
       {isOpen && (
-        <MenuContext value={{ ...menu, submenu: null }}>
+        <MenuContext.Provider value={{ ...menu, submenu: null }}>
           <MenuSeparator />
           {children}
-        </MenuContext>
+        </MenuContext.Provider>
       )}
     </>
   );

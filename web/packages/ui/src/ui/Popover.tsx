@@ -30,10 +30,12 @@ export function Popover({
     button.current?.focus();
   };
   const buttonSlot = cloneElement(trigger, {
-    ref: button,
     "aria-haspopup": "dialog",
     "aria-expanded": isOpen,
-    onClick: () => setOpen(!isOpen),
+    onClick: ({ currentTarget }) => {
+      button.current = currentTarget;
+      setOpen(!isOpen);
+    },
   });
   const contentSlot = isOpen && (
     <Floating

@@ -1,4 +1,4 @@
-import { createContext, use, useSyncExternalStore } from "react";
+import { createContext, useContext, useSyncExternalStore } from "react";
 
 /** An observable source of avatar URLs. */
 export interface AvatarSource {
@@ -12,6 +12,6 @@ const NONE: AvatarSource = { of: () => undefined, subscribe: () => () => undefin
 export const AvatarContext = createContext<AvatarSource>(NONE);
 
 export function useAvatarUrl(userId: string): string | undefined {
-  const images = use(AvatarContext);
+  const images = useContext(AvatarContext);
   return useSyncExternalStore(images.subscribe, () => images.of(userId));
 }

@@ -1,4 +1,5 @@
-import { type RefObject, useEffect, useEffectEvent, useRef } from "react";
+import { type RefObject, useEffect, useRef } from "react";
+import { useStableCallback } from "../browser/useStableCallback";
 import { cx } from "./classes";
 import { isComposing } from "./composing";
 import { usePortal } from "./portal";
@@ -19,8 +20,8 @@ export function useAnchoredLayer({ control, onLeave, onEscape, className }: Anch
   const isInside = ({ target }: Event) =>
     [ref, control].some(({ current }) => current?.contains(target as Node));
   // Radix's popover waits for the click, but a select must commit before the clicked button acts.
-  const onPointerDown = useEffectEvent((event: Event) => isInside(event) || onLeave());
-  const onScroll = useEffectEvent(({ target }: Event) => {
+  const onPointerDown = useStableCallback((event: Event) => isInside(event) || onLeave());
+  const onScroll = useStableCallback(({ target }: Event) => {
     if (control.current && target instanceof Element && target.contains(control.current)) {
       const view = target.getBoundingClientRect();
       const { top, bottom } = control.current.getBoundingClientRect();

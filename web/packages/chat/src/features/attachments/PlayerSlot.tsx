@@ -1,9 +1,9 @@
 import type { Attachment } from "@kodama/client";
 import { IconButton } from "@kodama/ui";
-import { HiddenContext } from "@kodama/ui/browser";
+import { HiddenContext, useStableCallback } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
 import { X } from "lucide-react";
-import { use, useCallback, useEffect, useEffectEvent, useLayoutEffect, useRef } from "react";
+import { useCallback, useContext, useEffect, useLayoutEffect, useRef } from "react";
 import { createPortal } from "react-dom";
 import { useStore } from "zustand";
 import type { Chat } from "../../chat/chat";
@@ -24,9 +24,9 @@ let lastKey = 0;
 export function PlayerSlot({ file }: { readonly file: Attachment }) {
   const chat = useChat();
   const slot = useRef<HTMLDivElement>(null);
-  const create = useEffectEvent(() => createPlayer(file));
-  const createHolder = useEffectEvent(() => holderOf(file));
-  const isHidden = use(HiddenContext);
+  const create = useStableCallback(() => createPlayer(file));
+  const createHolder = useStableCallback(() => holderOf(file));
+  const isHidden = useContext(HiddenContext);
   useLayoutEffect(() => {
     if (isHidden) {
       slot.current?.replaceChildren(createHolder());

@@ -1,4 +1,4 @@
-import { createContext, use, useState } from "react";
+import { createContext, useContext, useState } from "react";
 import { useChat } from "../../chat/context";
 
 /** The stored message that shows the images below it. */
@@ -14,7 +14,7 @@ const pathOf = (url: string) => url.split("?")[0] ?? url;
  */
 export function useMessageImage(received: string) {
   const { api } = useChat().client;
-  const owner = use(ImageOwnerContext);
+  const owner = useContext(ImageOwnerContext);
   // Another key for the same image must not load it again. A view cannot renew a key, so it takes the newest.
   const [kept, setKept] = useState(received);
   const url = owner && pathOf(kept) === pathOf(received) ? kept : received;

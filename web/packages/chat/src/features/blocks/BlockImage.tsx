@@ -3,7 +3,7 @@ import { cx } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
 import { onReconnect } from "@kodama/ui/requests";
 import { ImageOff } from "lucide-react";
-import { createContext, use, useEffect, useState } from "react";
+import { createContext, useContext, useEffect, useState } from "react";
 import { useChat } from "../../chat/context";
 import { useFileLink } from "../attachments/fileLinks";
 import { useFileSource } from "../attachments/useFileSource";
@@ -29,7 +29,7 @@ interface ImageProps {
 
 /** Displays the server's copy of an image, or its alternative text. It never loads another URL. */
 export function BlockImage(props: ImageProps) {
-  const file = use(MessageFilesContext)?.find(({ fileId }) => fileId === props.image.fileId);
+  const file = useContext(MessageFilesContext)?.find(({ fileId }) => fileId === props.image.fileId);
   return file ? <AttachedImage {...props} fileId={file.fileId} /> : <SignedImage {...props} />;
 }
 

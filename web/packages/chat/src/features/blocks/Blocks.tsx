@@ -70,7 +70,7 @@ export function Blocks({
   const isAmbiguous = (control: Control) =>
     controls.some((other) => other.id !== control.id && labelOf(other) === labelOf(control));
   return (
-    <BlocksContext
+    <BlocksContext.Provider
       value={{
         values,
         errors,
@@ -90,7 +90,7 @@ export function Blocks({
       >
         <BlockList blocks={blocks} />
       </ActionArea>
-    </BlocksContext>
+    </BlocksContext.Provider>
   );
 }
 

@@ -1,6 +1,6 @@
 import type { BlockText, Mention } from "@kodama/client";
 import { textDirection } from "@kodama/ui/text";
-import { createContext, memo, use, useMemo } from "react";
+import { createContext, memo, useContext, useMemo } from "react";
 import { useMentionedUsers } from "../../content/useMentionedUsers";
 import { renderInline } from "../../markdown/inline";
 import { Markdown } from "../../markdown/Markdown";
@@ -24,8 +24,8 @@ export const BotText = memo(function BotText({
   readonly text: BlockText;
   readonly inline?: boolean;
 }) {
-  const { collapsible } = use(MessageTextContext);
-  const keywords = use(KeywordContext);
+  const { collapsible } = useContext(MessageTextContext);
+  const keywords = useContext(KeywordContext);
   const source = useChannelLinks(markdown ? text : "");
   const mentions = useMentions(source);
   if (markdown && !inline) {
@@ -52,7 +52,7 @@ export const BotText = memo(function BotText({
 
 /** Finds the mentions in a text. It searches only for the users that the message does not list. */
 function useMentions(text: string): readonly Mention[] {
-  const { mentions } = use(MessageTextContext);
+  const { mentions } = useContext(MessageTextContext);
   // The text of a mention stands in for its user ID, which `@all` and groups do not have.
   const listed = useMemo(
     () => [...mentions.keys()].map((name) => ({ username: name.slice(1), userId: name })),

@@ -75,9 +75,9 @@ export default function MessageBlocks({
     // biome-ignore lint/a11y/noStaticElementInteractions: the handlers only stop propagation
     <div id={id} onPointerDown={keepInField} onContextMenu={keepInField} className={className}>
       <div className={cx("max-w-full py-0.5", isWide && "w-136")}>
-        <MessageTextContext value={textContext}>
-          <MessageFilesContext value={files}>
-            <ImageOwnerContext value={imageOwner}>
+        <MessageTextContext.Provider value={textContext}>
+          <MessageFilesContext.Provider value={files}>
+            <ImageOwnerContext.Provider value={imageOwner}>
               <Blocks
                 {...input}
                 blocks={blocks}
@@ -85,9 +85,9 @@ export default function MessageBlocks({
                 disabled={disabled}
                 onAction={async (action) => showResponse(await call({ ...action, tabId: tabId() }))}
               />
-            </ImageOwnerContext>
-          </MessageFilesContext>
-        </MessageTextContext>
+            </ImageOwnerContext.Provider>
+          </MessageFilesContext.Provider>
+        </MessageTextContext.Provider>
       </div>
     </div>
   );

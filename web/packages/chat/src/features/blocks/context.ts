@@ -1,5 +1,5 @@
 import type { BlockValues } from "@kodama/client";
-import { createContext, use } from "react";
+import { createContext, useContext } from "react";
 import type { BotActions } from "../integrations/bots/botActions";
 import type { Control } from "./controlsOf";
 
@@ -21,7 +21,7 @@ export interface BlocksState {
 export const BlocksContext = createContext<BlocksState | null>(null);
 
 export function useBlocks(): BlocksState {
-  const state = use(BlocksContext);
+  const state = useContext(BlocksContext);
   if (state === null) {
     throw new Error("a block is rendered outside of Blocks");
   }

@@ -1,7 +1,7 @@
 import type { CallSummary, Message } from "@kodama/client";
 import { AvatarStack, cx } from "@kodama/ui";
 import { Phone, PhoneMissed } from "lucide-react";
-import { use } from "react";
+import { useContext } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { ExtensionsContext } from "../../chat/extensions";
 import { useUsers } from "../../chat/store/useUsers";
@@ -20,7 +20,7 @@ export default function CallMessage({
   const label = useSummary(message);
   const { userId } = useChat().client;
   const room = useChatState(({ rooms }) => rooms.get(message.roomId));
-  const { CallBackButton } = use(ExtensionsContext);
+  const { CallBackButton } = useContext(ExtensionsContext);
   const { call } = message;
   const isMissed = call?.missed && message.userId !== userId;
   const Icon = call?.missed ? PhoneMissed : Phone;

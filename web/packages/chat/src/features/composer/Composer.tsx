@@ -225,7 +225,7 @@ export function Composer({
 
   return (
     <ComposerForm
-      ref={form}
+      formRef={form}
       text={content}
       isEmpty={isEmpty && !voice.isRecording}
       onSubmit={() => {

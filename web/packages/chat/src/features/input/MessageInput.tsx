@@ -102,7 +102,7 @@ export function MessageInput({
       field.current?.element.contains(event.target as Node) && handle(event, field.current);
 
   const fieldProps = {
-    ref: field,
+    fieldRef: field,
     text,
     names,
     onChange,
@@ -142,7 +142,7 @@ export function MessageInput({
       <Suspense>
         {token && (
           <SuggestionList
-            ref={suggestions}
+            suggestionsRef={suggestions}
             id={listId}
             room={room}
             field={field}

@@ -36,7 +36,7 @@ export interface FieldAttributes
 }
 
 export interface FieldProps {
-  readonly ref: Ref<Field>;
+  readonly fieldRef: Ref<Field>;
   /** Markdown. */
   readonly text: string;
   readonly names: Names;

@@ -96,7 +96,7 @@ export default function MessageTools({ room, messages, rootSeq, pane, emojiSlot 
     !isEdited &&
     createPortal(
       <Toolbar
-        ref={bar}
+        barRef={bar}
         key={message.messageId}
         room={room}
         rootSeq={rootSeq}
@@ -127,14 +127,14 @@ export default function MessageTools({ room, messages, rootSeq, pane, emojiSlot 
 }
 
 function Toolbar({
-  ref,
+  barRef,
   room,
   rootSeq,
   message,
   isHigh,
   emojiSlot,
 }: {
-  readonly ref: Ref<HTMLDivElement>;
+  readonly barRef: Ref<HTMLDivElement>;
   readonly isHigh: boolean;
   readonly room: Room;
   readonly rootSeq: number | undefined;
@@ -150,7 +150,7 @@ function Toolbar({
   const actions = messageActions(chat, useNavigation(), message, room, rootSeq);
   return (
     <div
-      ref={ref}
+      ref={barRef}
       role="toolbar"
       aria-label={t("message.actions")}
       className={cx(

@@ -1,6 +1,6 @@
 import { isInRoom, type Message } from "@kodama/client";
 import { type RoomRoute, useNavigation } from "@kodama/ui/browser";
-import { createContext, use } from "react";
+import { createContext, useContext } from "react";
 
 /** Jumps to a message. */
 export type GoToMessage = (roomId: string, seq: number) => void;
@@ -10,7 +10,9 @@ export const GoToMessageContext = createContext<GoToMessage | undefined>(undefin
 
 export function useGoToMessage(): GoToMessage {
   const { navigate } = useNavigation();
-  return use(GoToMessageContext) ?? ((roomId, seq) => navigate({ page: "room", roomId, seq }));
+  return (
+    useContext(GoToMessageContext) ?? ((roomId, seq) => navigate({ page: "room", roomId, seq }))
+  );
 }
 
 /** Returns the route that shows a message: in its thread if the room does not show it. */

@@ -3,7 +3,7 @@ import { Button } from "@kodama/ui";
 import { HiddenContext, useNavigation, useRouteValue } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
 import { NotebookText } from "lucide-react";
-import { type ReactNode, use, useEffect } from "react";
+import { type ReactNode, useContext, useEffect } from "react";
 import { endEdit, useEditing } from "../drafts/editing";
 import { LastEdit } from "./LastEdit";
 import { noteRoute, useEditedNote } from "./openNote";
@@ -20,7 +20,7 @@ export default function NoteCard({
   const t = useT();
   const { navigate } = useNavigation();
   const isOpen = useRouteValue((route) => route.page === "room" && route.note === message.seq);
-  const isHidden = use(HiddenContext);
+  const isHidden = useContext(HiddenContext);
   const editing = useEditing(message.messageId);
   const edit = () => {
     endEdit();

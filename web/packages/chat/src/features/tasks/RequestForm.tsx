@@ -2,7 +2,7 @@ import type { RequestInput, RequestKind } from "@kodama/client";
 import { ErrorNotice, Field, SegmentedControl } from "@kodama/ui";
 import { deviceTimeZone, fieldsOf, resolveTime, useT } from "@kodama/ui/i18n";
 import { FormDialog, useLoad } from "@kodama/ui/requests";
-import { type ReactNode, use, useState } from "react";
+import { type ReactNode, useContext, useState } from "react";
 import type { Chat } from "../../chat/chat";
 import { useChat } from "../../chat/context";
 import { ExtensionsContext } from "../../chat/extensions";
@@ -34,7 +34,7 @@ interface Props {
 
 /** The dialog that asks for the assignees and the due date of a task or an approval. */
 export function RequestForm(props: Props) {
-  const { findDue } = use(ExtensionsContext);
+  const { findDue } = useContext(ExtensionsContext);
   const [{ text, timestamp }] = useState(props.source);
   const due = useLoad(
     async () => findDue?.(text, new Date(timestamp ?? Date.now())),

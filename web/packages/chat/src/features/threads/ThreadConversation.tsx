@@ -64,7 +64,7 @@ export default function ThreadConversation({
   }
   return (
     <>
-      <MessageSlotsContext value={messageSlots}>
+      <MessageSlotsContext.Provider value={messageSlots}>
         {thread && view.status === "ready" ? (
           <ThreadReplies
             room={room}
@@ -80,7 +80,7 @@ export default function ThreadConversation({
             <Spinner label={t("history.loading")} />
           </div>
         )}
-      </MessageSlotsContext>
+      </MessageSlotsContext.Provider>
       <Tools room={room} messages={messages} rootSeq={rootSeq} />
       {hasBot && (
         <div aria-live="polite" className="h-6 shrink-0 px-5 text-xs text-ink-soft">

@@ -116,9 +116,11 @@ export function ThreadReplies({
         className="quiet-scroll min-h-0 flex-1 overflow-x-hidden overflow-y-auto overscroll-contain [overflow-anchor:none] focus-visible:outline-offset-[-3px]"
       >
         <div className="mx-auto max-w-column px-2 pb-3 md:px-3">
-          <GoToMessageContext value={go}>
-            <BubbleSizerContext value={layout === "column" ? null : sizer}>
-              <CoveredContext value={!isReadable}>{root.map(show)}</CoveredContext>
+          <GoToMessageContext.Provider value={go}>
+            <BubbleSizerContext.Provider value={layout === "column" ? null : sizer}>
+              <CoveredContext.Provider value={!isReadable}>
+                {root.map(show)}
+              </CoveredContext.Provider>
               {!view.root && <p className="p-2 text-sm text-ink-faint">{t("thread.expired")}</p>}
               {count > 0 && (
                 <p className="flex items-center gap-3 px-2 py-2 text-fine font-semibold text-ink-faint after:h-px after:flex-1 after:bg-line">
@@ -136,7 +138,9 @@ export function ThreadReplies({
                   </Button>
                 </p>
               )}
-              <CoveredContext value={!isReadable}>{replies.map(show)}</CoveredContext>
+              <CoveredContext.Provider value={!isReadable}>
+                {replies.map(show)}
+              </CoveredContext.Provider>
               {view.hasAfter && (
                 <p className="flex justify-center py-1">
                   <Button
@@ -148,8 +152,8 @@ export function ThreadReplies({
                   </Button>
                 </p>
               )}
-            </BubbleSizerContext>
-          </GoToMessageContext>
+            </BubbleSizerContext.Provider>
+          </GoToMessageContext.Provider>
         </div>
       </div>
       {!atEnd && (

@@ -1,7 +1,7 @@
 import type { FollowedThread, Thread, ThreadView } from "@kodama/client";
-import { usePageActive } from "@kodama/ui/browser";
+import { usePageActive, useStableCallback } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
-import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from "react";
+import { useEffect, useLayoutEffect, useRef, useState } from "react";
 import { useChat } from "../../chat/context";
 import { conversationKey, recordViewpoint } from "../../chat/store/viewpoints";
 import { ReadProgress } from "../timeline/scroll/readProgress";
@@ -114,7 +114,7 @@ export function useThreadPosition({
     }
   };
 
-  const report = useEffectEvent(() => {
+  const report = useStableCallback(() => {
     const seen = (reached.current === scrollTarget && scroll.current?.seen) || [];
     const [oldest, newest] = [seen[0], seen.at(-1)];
     const middle = scroll.current?.middle;
@@ -139,7 +139,7 @@ export function useThreadPosition({
     }
   });
 
-  const update = useEffectEvent(() => {
+  const update = useStableCallback(() => {
     if (!list.current) {
       return;
     }

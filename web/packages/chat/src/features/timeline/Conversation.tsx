@@ -2,7 +2,15 @@ import { isInRoom, ProblemError, type Room } from "@kodama/client";
 import { Button, Empty, lazyComponent, Spinner } from "@kodama/ui";
 import { CoveredContext, HiddenContext, useHasNetwork, useNavigation } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
-import { type ComponentType, Suspense, use, useCallback, useEffect, useRef, useState } from "react";
+import {
+  type ComponentType,
+  Suspense,
+  useCallback,
+  useContext,
+  useEffect,
+  useRef,
+  useState,
+} from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { ComposerArea } from "../composer/ComposerArea";
 import { GoToMessageContext } from "../messages/navigation";
@@ -112,7 +120,7 @@ function Conversation({
   const chat = useChat();
   const { roomId } = room;
   const { navigate } = useNavigation();
-  const isShown = !use(HiddenContext);
+  const isShown = !useContext(HiddenContext);
   const [scrollTarget, setScrollTarget] = useScrollTarget({ roomId }, seq, threadSeq);
   const { timeline, view, opening } = useTimeline(room, scrollTarget?.seq);
   const isPreview = room.role === null;
@@ -135,7 +143,7 @@ function Conversation({
     setReached(seq);
   }
   const isCatchingUp = useCatchUp(timeline);
-  const isCovered = use(CoveredContext) || !isShown || isPassing || isCatchingUp;
+  const isCovered = useContext(CoveredContext) || !isShown || isPassing || isCatchingUp;
 
   const onRead = useCallback(
     (seq: number) => {
@@ -199,9 +207,9 @@ function Conversation({
       {hidden !== "all" && (
         <>
           {isShown && Header && <Header room={room} onGo={(seq) => setScrollTarget({ seq })} />}
-          <GoToMessageContext value={go}>
-            <MessageSlotsContext value={messageSlots}>
-              <CoveredContext value={isCovered}>
+          <GoToMessageContext.Provider value={go}>
+            <MessageSlotsContext.Provider value={messageSlots}>
+              <CoveredContext.Provider value={isCovered}>
                 {isDenied ? (
                   <div className="flex flex-1 items-center justify-center">
                     <Empty title={t("room.noPreview")} />
@@ -224,14 +232,14 @@ function Conversation({
                     onRead={onRead}
                   />
                 )}
-              </CoveredContext>
-            </MessageSlotsContext>
-          </GoToMessageContext>
+              </CoveredContext.Provider>
+            </MessageSlotsContext.Provider>
+          </GoToMessageContext.Provider>
         </>
       )}
       {isShown && hidden !== "all" && (
         <>
-          <Tools room={room} messages={view.messages} pane={paneId && `#${paneId}`} />
+          <Tools room={room} messages={view.messages} pane={paneId && `[id="${paneId}"]`} />
           <TypingIndicator roomId={roomId} />
           <Suspense>
             {room.peer?.bot && <AgentPrompts room={room} messages={view.messages} />}

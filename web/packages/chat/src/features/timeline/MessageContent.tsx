@@ -1,6 +1,6 @@
 import { cx, lazyComponent } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
-import { type ReactNode, Suspense, use } from "react";
+import { type ReactNode, Suspense, useContext } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { ExtensionsContext } from "../../chat/extensions";
 import { KeywordContext } from "../../markdown/TextRun";
@@ -61,7 +61,7 @@ export function MessageContent({
   const keywords = useChatState(({ notificationSettings: settings }) =>
     !row.mine && settings?.keywords?.length ? settings.keywords : undefined,
   );
-  const { messageTypes = {} } = use(ExtensionsContext);
+  const { messageTypes = {} } = useContext(ExtensionsContext);
   const type = message?.messageType ?? "";
   const Custom = Object.hasOwn(messageTypes, type) ? messageTypes[type] : undefined;
   if (message?.call) {
@@ -108,7 +108,7 @@ export function MessageContent({
   );
   return (
     <>
-      <KeywordContext value={keywords}>
+      <KeywordContext.Provider value={keywords}>
         <Text row={row}>
           {message && Custom ? (
             <CustomMessage id={id} fallback={textSlot}>
@@ -133,7 +133,7 @@ export function MessageContent({
             textSlot
           )}
         </Text>
-      </KeywordContext>
+      </KeywordContext.Provider>
       {forwarded && (
         <Suspense>
           <Forwarded
@@ -162,7 +162,7 @@ export function MessageContent({
 
 /** Wraps the text in the slot that other features provide. */
 function Text({ row, children }: { readonly row: BubbleRow; readonly children: ReactNode }) {
-  const slots = use(MessageSlotsContext);
+  const slots = useContext(MessageSlotsContext);
   const { message } = row.bubble;
   return message === undefined ? children : <slots.Text message={message}>{children}</slots.Text>;
 }

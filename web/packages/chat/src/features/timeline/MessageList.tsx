@@ -2,7 +2,16 @@ import type { Room, TimelineView } from "@kodama/client";
 import { Button, cx, lazyComponent, Spinner } from "@kodama/ui";
 import { CoveredContext, HiddenContext, usePageActive } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
-import { memo, Suspense, use, useCallback, useEffect, useMemo, useRef, useState } from "react";
+import {
+  memo,
+  Suspense,
+  useCallback,
+  useContext,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+} from "react";
 import { useStore } from "zustand";
 import { useChatState } from "../../chat/context";
 import { handleArrowKeys } from "../messages/messageFocus";
@@ -73,7 +82,7 @@ function List(props: MessageListProps) {
   const pane = useRef<HTMLDivElement>(null);
   const layout = useRowLayout(room);
   const attended = usePageActive();
-  const isHidden = use(HiddenContext);
+  const isHidden = useContext(HiddenContext);
   const [atEnd, setAtEnd] = useState(true);
   const [line, moveLine] = useUnreadDivider(room, view, attended && atEnd, self.userId);
   const events = useRoomEvents(room, view);
@@ -211,7 +220,7 @@ function List(props: MessageListProps) {
               <LoadingIndicator view={view} onLoad={onLoadAfter} />
             </div>
           )}
-          <CoveredContext value={!mayRead || !attended}>
+          <CoveredContext.Provider value={!mayRead || !attended}>
             <VisibleRows
               room={room}
               view={view}
@@ -226,7 +235,7 @@ function List(props: MessageListProps) {
                 line && summarize ? () => summarize({ afterSeq: line.since - 1 }) : undefined
               }
             />
-          </CoveredContext>
+          </CoveredContext.Provider>
           <div ref={pane} className="pointer-events-none absolute inset-0 z-20" />
         </div>
       </div>

@@ -39,7 +39,7 @@ function show(
   }
   render(
     <ChatProvider value={chat}>
-      <MentionContext value={UserMention}>
+      <MentionContext.Provider value={UserMention}>
         <MessageRow
           row={row}
           layout="column"
@@ -47,7 +47,7 @@ function show(
           readers={readers}
           isNewest
         />
-      </MentionContext>
+      </MentionContext.Provider>
     </ChatProvider>,
   );
   return { client, users, store, mentions };

@@ -2,7 +2,7 @@ import type { Member } from "@kodama/client";
 import { Avatar, cx, lazyComponent, userColor } from "@kodama/ui";
 import { host } from "@kodama/ui/browser";
 import { useDates, useT } from "@kodama/ui/i18n";
-import { memo, type ReactNode, Suspense, use, useId, useState } from "react";
+import { memo, type ReactNode, Suspense, useContext, useId, useState } from "react";
 import { useIsBlocked } from "../../chat/context";
 import { hasGroupMention } from "../../chat/store/mentions";
 import { useName } from "../../chat/store/names";
@@ -250,7 +250,7 @@ function MessageContext({
   readonly row: BubbleRow;
   readonly className?: string | undefined;
 }) {
-  const slots = use(MessageSlotsContext);
+  const slots = useContext(MessageSlotsContext);
   const { message, pending } = row.bubble;
   const { roomId = "", quoteSeq, threadSeq } = message ?? pending ?? {};
   return quoteSeq === undefined && threadSeq === undefined ? null : (
@@ -262,7 +262,7 @@ function MessageContext({
 }
 
 function Footer({ row, awaitsReply = false }: Pick<MessageRowProps, "row" | "awaitsReply">) {
-  const slots = use(MessageSlotsContext);
+  const slots = useContext(MessageSlotsContext);
   const { message } = row.bubble;
   const hasTranslationChoice = useHasTranslationChoice(message);
   if (message === undefined) {

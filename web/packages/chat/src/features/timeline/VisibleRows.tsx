@@ -84,7 +84,7 @@ export function VisibleRows({
     }
   };
   return (
-    <BubbleSizerContext value={sizer}>
+    <BubbleSizerContext.Provider value={sizer}>
       {virtualizer.getVirtualItems().map((item) => {
         const row = rows[item.index];
         return (
@@ -100,7 +100,7 @@ export function VisibleRows({
           )
         );
       })}
-    </BubbleSizerContext>
+    </BubbleSizerContext.Provider>
   );
 }
 

@@ -6,7 +6,7 @@ import {
   type TimelineView,
 } from "@kodama/client";
 import { HiddenContext } from "@kodama/ui/browser";
-import { use, useLayoutEffect, useMemo, useState, useSyncExternalStore } from "react";
+import { useContext, useLayoutEffect, useMemo, useState, useSyncExternalStore } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { usePreviewPosition } from "../../chat/usePreviewPosition";
 import { canResume } from "./canResume";
@@ -146,7 +146,7 @@ export function useTimeline(
   const source = timeline ?? noop;
   const live = useSyncExternalStore(source.subscribe, source.get);
 
-  const isHidden = use(HiddenContext);
+  const isHidden = useContext(HiddenContext);
   const [wasHidden, setWasHidden] = useState(isHidden);
   if (wasHidden !== isHidden) {
     setWasHidden(isHidden);

@@ -1,6 +1,6 @@
 import type { Room, TimelineView } from "@kodama/client";
 import { HiddenContext } from "@kodama/ui/browser";
-import { use, useLayoutEffect, useRef, useState } from "react";
+import { useContext, useLayoutEffect, useRef, useState } from "react";
 import { nextUnreadDivider, type UnreadDividerState } from "./unreadDivider";
 
 /**
@@ -25,7 +25,7 @@ export function useUnreadDivider(
     }
   }
   // A hidden room always has the divider with which it would open.
-  const isHidden = use(HiddenContext);
+  const isHidden = useContext(HiddenContext);
   const [wasHidden, setWasHidden] = useState(isHidden);
   if (wasHidden !== isHidden) {
     setWasHidden(isHidden);

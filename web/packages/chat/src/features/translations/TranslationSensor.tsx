@@ -1,6 +1,6 @@
 import type { Message } from "@kodama/client";
 import { CoveredContext, HiddenContext } from "@kodama/ui/browser";
-import { use, useEffect, useRef, useSyncExternalStore } from "react";
+import { useContext, useEffect, useRef, useSyncExternalStore } from "react";
 import { useChat } from "../../chat/context";
 import { queueOf } from "./TranslationQueue";
 
@@ -16,8 +16,8 @@ function onVisibilityChange(listener: () => void): () => void {
 export function TranslationSensor({ message }: { readonly message: Message }) {
   const queue = queueOf(useChat());
   const isTabShown = useSyncExternalStore(onVisibilityChange, () => !document.hidden);
-  const isShown = !use(HiddenContext) && isTabShown;
-  const isCovered = use(CoveredContext);
+  const isShown = !useContext(HiddenContext) && isTabShown;
+  const isCovered = useContext(CoveredContext);
   const row = useRef<HTMLSpanElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a pane stops being inert when it is uncovered
   useEffect(() => {

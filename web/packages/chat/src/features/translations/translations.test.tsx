@@ -131,12 +131,12 @@ function show(messages: readonly Message[], answer: (seq: number) => Translation
   const page = (shown: readonly Message[], isHidden = false) => (
     <ChatProvider value={chat}>
       <LanguageProvider>
-        <MentionContext value={Mention}>
-          <HiddenContext value={isHidden}>
+        <MentionContext.Provider value={Mention}>
+          <HiddenContext.Provider value={isHidden}>
             <Rows messages={shown} />
-          </HiddenContext>
+          </HiddenContext.Provider>
           <TranslationNotice roomId="r1" host={HOST} isThread={false} />
-        </MentionContext>
+        </MentionContext.Provider>
       </LanguageProvider>
     </ChatProvider>
   );

@@ -1,5 +1,5 @@
-import { onPageLeave } from "@kodama/ui/browser";
-import { useEffect, useEffectEvent, useRef, useState } from "react";
+import { onPageLeave, useStableCallback } from "@kodama/ui/browser";
+import { useEffect, useRef, useState } from "react";
 import { captureProblem } from "../calls/media/devices";
 import { pausePlayers } from "./exclusivePlayback";
 import { type Recording, startRecording, supportedFormat } from "./recording";
@@ -26,7 +26,7 @@ export type RecorderResult =
 export function useRecorder(onEnd: (result: RecorderResult) => void) {
   const [active, setActive] = useState<{ stream: MediaStream; startedAt: number }>();
   const stop = useRef<(reason: StopReason) => void>(undefined);
-  const end = useEffectEvent(onEnd);
+  const end = useStableCallback(onEnd);
   useEffect(() => {
     const format = supportedFormat();
     if (!navigator.mediaDevices || !format) {

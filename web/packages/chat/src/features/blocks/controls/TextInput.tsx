@@ -1,6 +1,7 @@
 import { Button, cx, hasKeyboard, isComposing } from "@kodama/ui";
+import { useStableCallback } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
-import { useEffect, useEffectEvent, useState } from "react";
+import { useEffect, useState } from "react";
 import { type ControlProps, useBlocks } from "../context";
 import type { Control } from "../controlsOf";
 import { validateText } from "../validation";
@@ -21,7 +22,7 @@ export function TextInput({ control, values, isField, attributes, focus }: Contr
   /** The last input, unless it has been sent or an IME is composing. */
   const [unsent, setUnsent] = useState<string>();
 
-  const sendInput = useEffectEvent(
+  const sendInput = useStableCallback(
     () => triggers.includes("input") && !error && commit(control, values),
   );
   useEffect(() => {

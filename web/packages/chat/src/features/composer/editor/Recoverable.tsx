@@ -1,7 +1,7 @@
 import type { Message } from "@kodama/client";
 import { lazyComponent } from "@kodama/ui";
 import { HiddenContext } from "@kodama/ui/browser";
-import { lazy, type ReactNode, Suspense, use, useSyncExternalStore } from "react";
+import { lazy, type ReactNode, Suspense, useContext, useSyncExternalStore } from "react";
 import { useStore } from "zustand";
 import { useChat } from "../../../chat/context";
 import { queuedOf } from "../../attachments/plugin";
@@ -48,7 +48,7 @@ export function Editable({
           isRejected(change) && change.seq === message.seq && change.roomId === message.roomId,
       ),
   );
-  return isOwn && (editing || hasDraft || refused) && !use(HiddenContext) ? (
+  return isOwn && (editing || hasDraft || refused) && !useContext(HiddenContext) ? (
     <Suspense fallback={children}>
       <MessageEdit message={message} editing={editing} refused={refused}>
         {children}

@@ -5,13 +5,13 @@ import { type ReactNode, type RefObject, useLayoutEffect, useState } from "react
  * applies: one line of text is beside the buttons, and more lines take the full width above them.
  */
 export function ComposerForm({
-  ref,
+  formRef,
   text,
   isEmpty,
   onSubmit,
   children,
 }: {
-  readonly ref: RefObject<HTMLFormElement | null>;
+  readonly formRef: RefObject<HTMLFormElement | null>;
   readonly text: string;
   /** Whether there is nothing to send. Phones then show other buttons. */
   readonly isEmpty: boolean;
@@ -23,13 +23,13 @@ export function ComposerForm({
     // Only an empty input ends the stacked layout, because the text may fit one line at full width.
     if (text === "") {
       setStacked(false);
-    } else if (!isStacked && (text.includes("\n") || hasWrapped(ref.current))) {
+    } else if (!isStacked && (text.includes("\n") || hasWrapped(formRef.current))) {
       setStacked(true);
     }
-  }, [ref, text, isStacked]);
+  }, [formRef, text, isStacked]);
   return (
     <form
-      ref={ref}
+      ref={formRef}
       data-composer
       data-layout={isStacked ? "stacked" : isEmpty ? "empty" : "inline"}
       onSubmit={(event) => {

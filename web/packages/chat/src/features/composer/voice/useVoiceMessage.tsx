@@ -1,6 +1,6 @@
 import { hasKeyboard, lazyComponent } from "@kodama/ui";
 import { CoveredContext, IS_FRAMED } from "@kodama/ui/browser";
-import { type RefObject, Suspense, use, useEffect, useRef, useState } from "react";
+import { type RefObject, Suspense, useContext, useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { useChat } from "../../../chat/context";
 import { uploadsOf } from "../../attachments/plugin";
@@ -29,7 +29,7 @@ interface Composer {
 export function useVoiceMessage(composer: Composer) {
   const { draftKey, form, input, showError } = composer;
   const chat = useChat();
-  const isCovered = use(CoveredContext);
+  const isCovered = useContext(CoveredContext);
   const [state, setState] = useState<"idle" | "recording" | "sending">("idle");
   const [stopped, setStopped] = useState<File>();
   const latest = useRef(composer);

@@ -13,7 +13,7 @@ import { useAutoGrow } from "./useAutoGrow";
 
 /** A text area for Markdown, with readable mentions and channel names. */
 export function PlainField({
-  ref,
+  fieldRef,
   text,
   names,
   attributes,
@@ -58,7 +58,7 @@ export function PlainField({
   useAutoGrow(area, shown);
   useListContinuation(area);
 
-  useImperativeHandle(ref, () => {
+  useImperativeHandle(fieldRef, () => {
     const element = area.current as HTMLTextAreaElement;
     return {
       element,

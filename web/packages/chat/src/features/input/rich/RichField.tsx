@@ -39,7 +39,7 @@ export interface RichFieldProps extends FieldProps {
 
 /** The rich text editor, which draws over a message's Markdown what its recipients will see. */
 export default function RichField(props: RichFieldProps) {
-  const { ref, text, names, attributes, hasToolbar, toolsContainer } = props;
+  const { fieldRef, text, names, attributes, hasToolbar, toolsContainer } = props;
   const { placeholder, readOnly, "data-autofocus": isAutofocused, ...aria } = attributes;
   const t = useT();
   const element = useRef<HTMLDivElement>(null);
@@ -89,7 +89,7 @@ export default function RichField(props: RichFieldProps) {
     },
     [],
   );
-  useImperativeHandle(ref, () => current.current as MarkdownEditor, []);
+  useImperativeHandle(fieldRef, () => current.current as MarkdownEditor, []);
   useLayoutEffect(() => current.current?.setText(text), [text]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: chips show the names
   useLayoutEffect(() => current.current?.refresh(), [names]);

@@ -16,7 +16,7 @@ import { optionId, type Suggestion, type Suggestions, useSuggestions } from "./u
 
 /** Finds and lists the suggestions for the token at the caret. */
 export default function SuggestionList({
-  ref,
+  suggestionsRef,
   id,
   room,
   field,
@@ -25,7 +25,7 @@ export default function SuggestionList({
   onMention,
   onActiveChange,
 }: {
-  readonly ref: Ref<Suggestions>;
+  readonly suggestionsRef: Ref<Suggestions>;
   readonly id: string;
   readonly room: Room | undefined;
   readonly field: RefObject<Field | null>;
@@ -38,7 +38,7 @@ export default function SuggestionList({
 }) {
   const suggestions = useSuggestions(room, field, token, commands, onMention);
   const activeId = suggestions.items.length > 0 ? optionId(id, suggestions.active) : undefined;
-  useImperativeHandle(ref, () => suggestions);
+  useImperativeHandle(suggestionsRef, () => suggestions);
   useLayoutEffect(() => {
     onActiveChange(activeId);
     return () => onActiveChange(undefined);

@@ -1,5 +1,5 @@
 import { lazyComponent } from "@kodama/ui";
-import { type ComponentType, Suspense, use, useEffect } from "react";
+import { type ComponentType, Suspense, useContext, useEffect } from "react";
 import { ExtensionsContext } from "../../../chat/extensions";
 import {
   closeMessageDialog,
@@ -29,7 +29,7 @@ const DIALOGS: Record<MessageDialog, ComponentType<MessageDialogProps>> = {
 };
 
 function Diagnostics({ message, onClose }: MessageDialogProps) {
-  const { DiagnosticsDialog } = use(ExtensionsContext);
+  const { DiagnosticsDialog } = useContext(ExtensionsContext);
   return (
     DiagnosticsDialog && (
       <DiagnosticsDialog roomId={message.roomId} seq={message.seq} onClose={onClose} />

@@ -34,9 +34,9 @@ export default function Embeds({ message }: { readonly message: Message }) {
       {links
         .filter(({ url }) => !parsePermalink(url))
         .map((link) => (
-          <ImageOwnerContext key={link.url} value={message}>
+          <ImageOwnerContext.Provider key={link.url} value={message}>
             <LinkPreview link={link} />
-          </ImageOwnerContext>
+          </ImageOwnerContext.Provider>
         ))}
       {confirmations && (
         <Confirmation message={message} confirmations={confirmations} isReadOnly={isReadOnly} />

@@ -1,6 +1,6 @@
 import type { TimelineView } from "@kodama/client";
 import { HiddenContext } from "@kodama/ui/browser";
-import { use, useEffect, useLayoutEffect, useRef, useState } from "react";
+import { useContext, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { type Row, UNREAD_KEY } from "../rows";
 import { isFilled } from "./scrollAnchor";
@@ -21,7 +21,7 @@ export function useInitialScroll(
   { anchor, list, seen }: ScrollState,
 ): boolean {
   const [opened, setOpened] = useState(false);
-  const isHidden = use(HiddenContext);
+  const isHidden = useContext(HiddenContext);
   /** The list is positioned again when this changes. */
   const visit = isHidden ? `hidden ${rows?.findIndex(({ key }) => key === UNREAD_KEY)}` : "shown";
   const began = useRef<string>(undefined);

@@ -1,5 +1,5 @@
 import { HiddenContext } from "@kodama/ui/browser";
-import { type RefObject, use, useEffect, useState } from "react";
+import { type RefObject, useContext, useEffect, useState } from "react";
 import { createStore, useStore } from "zustand";
 import { useChat } from "../../../chat/context";
 import { leaveViewpoint, pauseOf, resumeReading } from "../../../chat/store/viewpoints";
@@ -36,7 +36,7 @@ export function useMayRead(
   { isOpened, hasUnread, linkedSeq }: ListState,
 ): boolean {
   const chat = useChat();
-  const isHidden = use(HiddenContext);
+  const isHidden = useContext(HiddenContext);
   const isPaused = useStore(pauseOf(chat), (pause) => pause?.key === key);
   const [hasStayed] = useState(() => createStore(() => false));
   const isWaiting = useStore(hasStayed, (stayed) => hasUnread && !stayed);

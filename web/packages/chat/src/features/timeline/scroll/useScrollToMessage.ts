@@ -1,6 +1,6 @@
 import { isWorkingInList } from "@kodama/ui";
 import { HiddenContext, useNavigation } from "@kodama/ui/browser";
-import { use, useEffect, useLayoutEffect, useRef, useState } from "react";
+import { useContext, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { useChat } from "../../../chat/context";
 import {
   type ConversationRef,
@@ -39,7 +39,7 @@ export function useScrollTarget(
 ) {
   const chat = useChat();
   const { savedPosition, onRevisit, currentRoute } = useNavigation();
-  const isHidden = use(HiddenContext);
+  const isHidden = useContext(HiddenContext);
   const key = conversationKey(conversation);
   const saved = () => (isHidden ? undefined : savedPosition(key));
   const undone = () => targetAt(isHidden ? undefined : undoneViewpoint(chat, key));

@@ -1,6 +1,6 @@
 import { type Message, StreamReader } from "@kodama/client";
-import { useMediaQuery } from "@kodama/ui/browser";
-import { useEffect, useEffectEvent, useState } from "react";
+import { useMediaQuery, useStableCallback } from "@kodama/ui/browser";
+import { useEffect, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { revealMore } from "./partialText";
 import { streamedTextsOf } from "./streamedTexts";
@@ -29,7 +29,7 @@ export function useStreamedText({ roomId, seq, messageId }: Message): string {
   }, [chat, texts, roomId, seq, messageId]);
 
   const reducesMotion = useMediaQuery("(prefers-reduced-motion: reduce)");
-  const step = useEffectEvent((from: string) =>
+  const step = useStableCallback((from: string) =>
     setShown(reducesMotion || from === "" ? received : revealMore(received, from.length)),
   );
   const isBehind = shown !== received;
