@@ -48,7 +48,8 @@ export function Editable({
           isRejected(change) && change.seq === message.seq && change.roomId === message.roomId,
       ),
   );
-  return isOwn && (editing || hasDraft || refused) && !useContext(HiddenContext) ? (
+  const isHidden = useContext(HiddenContext);
+  return isOwn && (editing || hasDraft || refused) && !isHidden ? (
     <Suspense fallback={children}>
       <MessageEdit message={message} editing={editing} refused={refused}>
         {children}
