@@ -23,12 +23,12 @@ test.each(["packages/ui", "packages/chat"])("%s lists each export by name", (wor
   expect(others.join("").trim()).toBe("");
 });
 
-test("@kodama/react depends on the libraries of the private packages that it bundles", () => {
-  const { dependencies, peerDependencies } = manifest("packages/react");
+test("@kodama/react depends only on the Radix versions of the private packages", () => {
+  const { dependencies } = manifest("packages/react");
   const needed = Object.entries({
     ...manifest("packages/ui").dependencies,
     ...manifest("packages/chat").dependencies,
-  }).filter(([name]) => !name.startsWith("@kodama/") && !(name in peerDependencies));
+  }).filter(([name]) => name.startsWith("@radix-ui/"));
 
   expect(dependencies).toEqual(Object.fromEntries(needed));
 });

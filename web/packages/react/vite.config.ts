@@ -14,7 +14,10 @@ import { scopedStyles } from "./build/scope.ts";
 import manifest from "./package.json" with { type: "json" };
 
 const usedTexts = findUsage(join(import.meta.dirname, "src/index"), Object.keys(textsOf("en")));
-/** The private packages are bundled. So is the client, so that its version always matches. */
+/**
+ * Radix stays outside, so that a host with the same version shares its focus traps and layers. All
+ * else is bundled, including the client, whose version then always matches.
+ */
 const external = [...Object.keys(manifest.dependencies), "react", "react-dom"];
 
 export default defineConfig({
@@ -32,6 +35,7 @@ export default defineConfig({
   build: {
     target: BUILD_TARGET,
     lib: { entry: { index: "src/index.ts", styles: "src/styles.css" }, formats: ["es"] },
+    license: { fileName: "THIRD-PARTY-LICENSES.md" },
     cssCodeSplit: true,
     cssMinify: true,
     reportCompressedSize: false,

@@ -1,5 +1,5 @@
+import * as Radix from "@radix-ui/react-dialog";
 import { X } from "lucide-react";
-import { Dialog as Radix } from "radix-ui";
 import { type ReactNode, type Ref, useEffect, useRef, useState } from "react";
 import { isWithin } from "../browser/inputMode";
 import { useNavigation } from "../browser/navigation";

@@ -1,4 +1,4 @@
-import { Popover as Radix } from "radix-ui";
+import * as Radix from "@radix-ui/react-popover";
 import { type AnchoredLayer, useAnchoredLayer } from "./useAnchoredLayer";
 
 /** An open, non-modal popover. Its content sets the focus, because a field opens a phone's keyboard. */

@@ -1,6 +1,6 @@
-import { ChevronLeft, ChevronRight } from "lucide-react";
 // `DropdownMenu` wraps this primitive, but cannot attach to an existing element.
-import { Menu as Radix } from "radix-ui/internal";
+import * as Radix from "@radix-ui/react-menu";
+import { ChevronLeft, ChevronRight } from "lucide-react";
 import {
   type ComponentProps,
   cloneElement,

@@ -1,4 +1,4 @@
-import { RadioGroup } from "radix-ui";
+import * as RadioGroup from "@radix-ui/react-radio-group";
 import { useId } from "react";
 import { cx } from "./classes";
 import { direction } from "./direction";

@@ -1,5 +1,6 @@
 import { direction, FORMAT_SHORTCUTS, type FormatShortcut, IS_APPLE } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
+import * as Toolbar from "@radix-ui/react-toolbar";
 import {
   BetweenVerticalStart,
   Bold,
@@ -16,7 +17,6 @@ import {
   TextQuote,
 } from "lucide-react";
 import type { EditorState } from "prosemirror-state";
-import { Toolbar } from "radix-ui";
 import type { ComponentProps } from "react";
 import { hasFormat } from "./editing/formats";
 import { addColumn, cellAt, deleteColumn, deleteRow } from "./editing/tables";
