@@ -14,6 +14,7 @@ import { InboxApi } from "./inbox/inbox-api.js";
 import { BotsApi } from "./integrations/bots-api.js";
 import { WebhookMethods } from "./integrations/methods.js";
 import { InvitationMethods } from "./invitations/methods.js";
+import { MailboxMethods } from "./mailbox/methods.js";
 import { McpMethods } from "./mcp/methods.js";
 import { MessageChangesApi } from "./messages/message-changes-api.js";
 import { MessageMethods } from "./messages/methods.js";
@@ -70,6 +71,7 @@ export interface KodamaApi
     NotificationMethods,
     ComplianceMethods,
     McpMethods,
+    MailboxMethods,
     WebhookMethods,
     ImportExportMethods {}
 
@@ -166,6 +168,7 @@ applyMixins(KodamaApi, [
   NotificationMethods,
   ComplianceMethods,
   McpMethods,
+  MailboxMethods,
   WebhookMethods,
   ImportExportMethods,
 ]);

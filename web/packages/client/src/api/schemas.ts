@@ -1651,6 +1651,40 @@ export interface LocalAccount {
   readonly invitable: boolean;
 }
 
+export interface MailboxAddressPage {
+  readonly addresses: readonly RoomAddress[];
+  readonly hasMore: boolean;
+}
+
+export interface MailboxAlias {
+  /** A complete email address. Case is ignored. */
+  readonly alias: string;
+}
+
+export interface MailboxStatus {
+  readonly state: "off" | "connecting" | "connected" | "failing";
+  /** What fails and how to fix it, in English. */
+  readonly error?: string;
+  /** The last successful check for new email. */
+  readonly checkedAt?: string;
+  /** The unread emails that stay in the inbox, because no room accepts them. */
+  readonly skipped: number;
+}
+
+export interface MailboxTestResult {
+  /** Whether all steps succeeded. */
+  readonly ok: boolean;
+  /** Ends with the first step that failed. */
+  readonly steps: readonly {
+    readonly name: "connect" | "tls" | "credentials" | "inbox";
+    readonly ok: boolean;
+    /** Whether the step succeeded with a risk that `detail` describes. */
+    readonly warning?: boolean;
+    /** The result, or what failed and how to fix it. */
+    readonly detail: string;
+  }[];
+}
+
 /** The settings that a Slack app manifest would give a bot. */
 export interface ManifestPreview {
   /**
@@ -2197,6 +2231,11 @@ export interface NewRoom {
   readonly data?: Readonly<Record<string, unknown>> | undefined;
   /** The external IDs of further members, who follow those of `memberIds`. */
   readonly memberExternalIds?: readonly string[] | undefined;
+}
+
+export interface NewRoomAddress {
+  /** The name of the bot account that posts the emails. */
+  readonly name: string;
 }
 
 export interface NewScheduledMessage extends NewMessage {
@@ -2876,6 +2915,31 @@ export interface Room {
    * or a managed room ignores it.
    */
   readonly membersManage?: true;
+}
+
+/** An email address that posts to a room. */
+export interface RoomAddress {
+  /** Also the ID of its incoming webhook. */
+  readonly addressId: string;
+  readonly roomId: string;
+  /** Only in the list for administrators. */
+  readonly roomName?: string;
+  /** The name of the bot account that posts the emails. */
+  readonly name: string;
+  /**
+   * The secret address. Present if a mailbox is configured and the caller may create webhooks in
+   * the room.
+   */
+  readonly address?: string;
+  /** The public address that an administrator has assigned. */
+  readonly alias?: string;
+  readonly createdAt: string;
+}
+
+export interface RoomAddressList {
+  /** Whether a mailbox is configured. Without one, no address receives email. */
+  readonly available: boolean;
+  readonly addresses: readonly RoomAddress[];
 }
 
 /** A command that is available in a room. */

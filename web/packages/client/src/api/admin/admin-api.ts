@@ -11,6 +11,7 @@ import { AdminImportExportMethods } from "../importexport/admin-methods.js";
 import { AdminBotsApi } from "../integrations/admin-bots-api.js";
 import { AdminInvitationMethods } from "../invitations/admin-methods.js";
 import { AdminLdapApi } from "../ldap/admin-ldap-api.js";
+import { AdminMailboxMethods } from "../mailbox/admin-methods.js";
 import { AdminReportsApi } from "../moderation/admin-reports-api.js";
 import { adminUserPath } from "../paths.js";
 import { AdminRoomsApi } from "../rooms/admin-rooms-api.js";
@@ -35,6 +36,7 @@ export interface AdminApi
     AdminSignInMethods,
     AdminImportExportMethods,
     AdminInvitationMethods,
+    AdminMailboxMethods,
     AdminComplianceMethods {}
 
 /** The HTTP API for administrators, and for the backend of an application that embeds the chat. */
@@ -157,5 +159,6 @@ applyMixins(AdminApi, [
   AdminSignInMethods,
   AdminImportExportMethods,
   AdminInvitationMethods,
+  AdminMailboxMethods,
   AdminComplianceMethods,
 ]);
