@@ -25,7 +25,8 @@ final class MarkdownLine {
           "[*`\\[\\]]|(?<![A-Za-z0-9])_|_(?![A-Za-z0-9])|\\\\(?![\\p{L}\\p{N} ])|(?<![^~])~|~(?![^~])");
 
   private static final Pattern MENTION = Pattern.compile("(?<![A-Za-z0-9])[@＠](?! )");
-  private static final Pattern BLOCK_MARKER = Pattern.compile("(?:-|#{1,3}|\\d{1,9}[.)]) |\\|");
+  private static final Pattern BLOCK_MARKER =
+      Pattern.compile("(?:-|#{1,3}|\\d{1,9}[.)]) |[-: ]*+\\|");
 
   /** Emphasis between spaces and around words works without pins. */
   private static final Pattern NEEDLESS_PINS =
@@ -87,7 +88,17 @@ final class MarkdownLine {
       HtmlToMarkdown.checkLength(text);
     }
     runs.clear();
-    String line = NEEDLESS_PINS.matcher(text.toString().strip()).replaceAll("$1$2$1");
+    return escapeBlock(NEEDLESS_PINS.matcher(text.toString().strip()).replaceAll("$1$2$1"));
+  }
+
+  /** Returns the Markdown of a line of plain text, and keeps its white space. */
+  static String literal(String text) {
+    String line =
+        escape(MARKERS.matcher(text).replaceAll("").replace("\t", "    ").stripTrailing());
+    return line.startsWith(" ") ? PIN + line : escapeBlock(line);
+  }
+
+  private static String escapeBlock(String line) {
     if (line.startsWith(">")) {
       return ESCAPE + line;
     }
