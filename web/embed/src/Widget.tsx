@@ -19,7 +19,7 @@ function OneRoom({ roomId, externalId }: RequestedRoom) {
   const room = useRooms().find((room) =>
     roomId ? room.roomId === roomId : room.externalId === externalId,
   );
-  const count = room?.unread ?? 0;
+  const count = useUnreadCount(room?.roomId ?? "");
   useEffect(() => reportUnread(count), [count]);
   return <Conversation roomId={roomId || undefined} externalId={externalId} />;
 }

@@ -49,6 +49,7 @@ type ChatSession = ClientOptions["session"] & { logout?(): Promise<unknown> };
 /** Overrides the client's options. Tests also replace the timers. */
 interface ChatOptions extends Partial<ClientOptions> {
   readonly schedule?: Schedule;
+  readonly inlinesReplies?: boolean;
 }
 
 /**
@@ -72,6 +73,8 @@ export class Chat {
   readonly mentions: MentionStore;
   readonly wideMentions: WideMentions = new WideMentions(this);
   readonly timelines: TimelineLoader;
+  /** Whether threads are turned off, so that a room shows their replies among its messages. */
+  readonly inlinesReplies: boolean;
   readonly #plugins: readonly ChatPlugin[];
   readonly #session: ChatSession;
   readonly #onSignOut: () => unknown;
@@ -90,6 +93,7 @@ export class Chat {
     this.#session = session;
     this.#plugins = plugins;
     this.#onSignOut = onSignOut;
+    this.inlinesReplies = !!options.inlinesReplies;
     this.client = new KodamaClient({
       session,
       maxCatchUp: MAX_CATCH_UP,
@@ -121,6 +125,7 @@ export class Chat {
     });
     this.members = new Membership(api, this.store, this.users, this.rooms);
     this.timelines = new TimelineLoader(this.client, this.store, this.rooms, {
+      skipReplies: !this.inlinesReplies,
       fetchPage: this.roomCache.fetchPage,
       store: plugins.find((plugin) => plugin.timelineStore)?.timelineStore?.(this),
     });

@@ -35,7 +35,7 @@ export class TimelineLoader {
       const { rooms, storedRooms } = store.getState();
       return storedRooms.has(roomId) ? undefined : rooms.get(roomId)?.lastSeq;
     };
-    const replies = { skipReplies: true, lastSeqOf };
+    const replies = { skipReplies: options?.skipReplies ?? true, lastSeqOf };
     this.cache = new TimelineCache(client, { ...options, ...replies });
     this.previews = new ChannelPreview(client, replies);
     this.#store = store;

@@ -99,6 +99,11 @@ export const REPLY_SLOTS: MessageSlots = {
   Footer: ReplyFooter,
   Thread: () => null,
 };
+/** Without threads, a reply quotes the message that it answers. */
+export const INLINE_SLOTS: MessageSlots = {
+  ...REPLY_SLOTS,
+  Thread: ({ roomId, rootSeq }) => <Quote roomId={roomId} seq={rootSeq} />,
+};
 
 const emojiSlot = (onChoose: (emoji: string) => void) => (
   <Suspense fallback={<Loading />}>

@@ -5,7 +5,6 @@ import { MessageDialogs } from "@kodama/chat/messages";
 import { Empty, Loading, usePortal } from "@kodama/ui";
 import { CoveredContext } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
-import { useLoad } from "@kodama/ui/requests";
 import { Suspense, useEffect, useState } from "react";
 import { createPortal } from "react-dom";
 import { RoomView, type RoomViewProps } from "./RoomView";
@@ -72,14 +71,15 @@ function useExternalRoom(externalId: string | undefined): string | null | undefi
       ? undefined
       : [...rooms.values()].find((room) => room.externalId === externalId)?.roomId,
   );
-  const cursor = useChatState((state) => state.roomsCursor);
-  const isReady = useChatState((state) => state.roomsStatus === "ready");
-  const isSought = externalId !== undefined && roomId === undefined && isReady;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each page has a new cursor
-  useLoad(() => chat.rooms.loadMore(), [chat, cursor], {
-    enabled: isSought && cursor !== undefined,
-  });
-  return isSought && cursor === undefined ? null : roomId;
+  const hasAllRooms = useChatState((state) => state.hasAllRooms);
+  const isSought = externalId !== undefined && roomId === undefined;
+  const isBeyondLoaded = useChatState((state) => isSought && state.roomsCursor !== undefined);
+  useEffect(() => {
+    if (isBeyondLoaded) {
+      chat.rooms.loadAll();
+    }
+  }, [chat, isBeyondLoaded]);
+  return isSought && hasAllRooms ? null : roomId;
 }
 
 /** Messages that the page has hidden or scrolled away must stay unread. */

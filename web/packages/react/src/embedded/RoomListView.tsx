@@ -1,23 +1,30 @@
-import { useChatState, useRoomName } from "@kodama/chat";
+import { useCachedMessage, useChat, useChatState, useRoomName, useServerList } from "@kodama/chat";
 import { MoreRooms, Preview, Time } from "@kodama/chat/rooms";
 import type { Room } from "@kodama/client";
 import { Avatar, cx, Loading } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
-import type { ReactNode } from "react";
+import { Archive } from "lucide-react";
+import { memo, type ReactNode } from "react";
+import { byRoom, countUnread, newerReplies } from "./replies";
 
 interface Props {
   readonly rooms: readonly Room[];
+  readonly isFiltered: boolean;
   readonly selected?: string | undefined;
   readonly onSelect: (roomId: string) => void;
   readonly subtitle?: ((room: Room) => ReactNode) | undefined;
 }
 
-export default function RoomListView({ rooms, selected, onSelect, subtitle }: Props) {
+export default function RoomListView({ rooms, isFiltered, selected, onSelect, subtitle }: Props) {
   const t = useT();
-  const isReady = useChatState(({ roomsStatus }) => roomsStatus === "ready");
+  const chat = useChat();
+  const hasAllRooms = useChatState((state) => state.hasAllRooms);
+  const threads = byRoom(useServerList(chat.threads.list, (all) => all));
   if (rooms.length === 0) {
-    return isReady ? (
-      <p className="m-auto p-4 text-ink-soft">{t("embedded.noRooms")}</p>
+    return hasAllRooms ? (
+      <p className="m-auto p-4 text-ink-soft">
+        {t(isFiltered ? "embedded.noMatches" : "embedded.noRooms")}
+      </p>
     ) : (
       <Loading />
     );
@@ -30,9 +37,22 @@ export default function RoomListView({ rooms, selected, onSelect, subtitle }: Pr
             key={room.roomId}
             className="[contain-intrinsic-size:auto_4rem] [content-visibility:auto]"
           >
-            <Row room={room} isSelected={room.roomId === selected} onSelect={onSelect}>
-              {subtitle?.(room)}
-            </Row>
+            <button
+              type="button"
+              aria-current={room.roomId === selected || undefined}
+              onClick={() => onSelect(room.roomId)}
+              className={cx(
+                "relative grid w-full grid-cols-[auto_minmax(0,1fr)] items-center gap-x-3 rounded-lg px-2.5 py-2 text-start -outline-offset-2",
+                room.roomId === selected ? "bg-press" : "hover:bg-wash",
+              )}
+            >
+              <Row
+                room={room}
+                unread={countUnread(chat, room, threads.get(room.roomId))}
+                replySeq={newerReplies(room, threads.get(room.roomId))?.lastSeq}
+                subtitle={subtitle?.(room)}
+              />
+            </button>
           </li>
         ))}
       </ul>
@@ -41,46 +61,61 @@ export default function RoomListView({ rooms, selected, onSelect, subtitle }: Pr
   );
 }
 
-function Row({
-  room,
-  isSelected,
-  onSelect,
-  children,
-}: {
+interface RowProps {
   readonly room: Room;
-  readonly isSelected: boolean;
-  readonly onSelect: (roomId: string) => void;
-  /** The subtitle. */
-  readonly children: ReactNode;
-}) {
+  readonly unread: number;
+  /** The reply to preview in place of the room's last message. */
+  readonly replySeq: number | undefined;
+  readonly subtitle: ReactNode;
+}
+
+/** Memoized, because the list can have thousands of rooms and renders whenever its parent does. */
+const Row = memo(function Row({ replySeq, ...props }: RowProps) {
+  return replySeq === undefined ? (
+    <Summary {...props} />
+  ) : (
+    <SummaryWithReply {...props} replySeq={replySeq} />
+  );
+});
+
+function SummaryWithReply({ room, replySeq, ...rest }: RowProps & { readonly replySeq: number }) {
+  const reply = useCachedMessage(room.roomId, replySeq, "batched");
+  return <Summary {...rest} room={reply ? { ...room, lastMessage: reply } : room} />;
+}
+
+function Summary({ room, unread, subtitle }: Omit<RowProps, "replySeq">) {
+  const t = useT();
   const name = useRoomName(room);
   return (
-    <button
-      type="button"
-      aria-current={isSelected || undefined}
-      onClick={() => onSelect(room.roomId)}
-      className={cx(
-        "relative flex w-full items-center gap-3 rounded-lg px-2.5 py-2 text-start -outline-offset-2",
-        isSelected ? "bg-press" : "hover:bg-wash",
-      )}
-    >
-      <Avatar id={room.peer?.userId ?? room.roomId} name={name} />
-      <span className="min-w-0 flex-1">
+    <>
+      <span className={cx("flex", room.archived && "opacity-60 grayscale")}>
+        <Avatar id={room.peer?.userId ?? room.roomId} name={name} />
+      </span>
+      <span>
         <span className="flex items-baseline gap-2">
-          <span translate="no" className="flex min-w-0 flex-1 font-semibold">
+          <span
+            translate="no"
+            className={cx("flex min-w-0 flex-1", room.archived ? "text-ink-soft" : "font-semibold")}
+          >
             <bdi className="truncate">{name}</bdi>
           </span>
           <Time room={room} />
         </span>
-        {children && (
-          <span className="kodama-custom block truncate text-fine text-ink-soft">{children}</span>
+        {subtitle && (
+          <span className="kodama-custom block truncate text-fine text-ink-soft">{subtitle}</span>
         )}
         <span className="flex min-h-5 items-center gap-2">
           <Preview room={room} />
-          {room.unread > 0 && <UnreadBadge count={room.unread} />}
+          {room.archived && (
+            <span className="flex shrink-0 items-center gap-1 text-xs text-ink-soft">
+              <Archive size={12} aria-hidden="true" />
+              {t("embedded.archived")}
+            </span>
+          )}
+          {unread > 0 && <UnreadBadge count={unread} />}
         </span>
       </span>
-    </button>
+    </>
   );
 }
 

@@ -1,13 +1,30 @@
-import { useChatState, useRoomName } from "@kodama/chat";
-import { MESSAGE_SLOTS, NotePane, ThreadPane, Tools } from "@kodama/chat/conversation";
+import { useChat, useChatState, useRoomName } from "@kodama/chat";
+import {
+  INLINE_SLOTS,
+  MESSAGE_SLOTS,
+  NotePane,
+  ThreadPane,
+  Tools,
+} from "@kodama/chat/conversation";
 import { RoomPage } from "@kodama/chat/timeline";
 import type { Room } from "@kodama/client";
-import { IconButton, Loading } from "@kodama/ui";
+import { IconButton, Loading, lazyComponent } from "@kodama/ui";
 import { CoveredContext, NavigationContext, type RoomRoute } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
 import { ArrowLeft } from "lucide-react";
-import { Suspense, useContext, useId, useRef, useState, useSyncExternalStore } from "react";
+import {
+  Suspense,
+  useContext,
+  useEffect,
+  useId,
+  useRef,
+  useState,
+  useSyncExternalStore,
+} from "react";
+import { markRepliesRead } from "./replies";
 import { roomNavigation } from "./roomNavigation";
+
+const UnreadReplies = lazyComponent(() => import("./UnreadReplies"));
 
 export interface RoomViewProps {
   readonly roomId: string;
@@ -21,16 +38,26 @@ const INERT: object = { inert: "inert" };
 /** One room. An open thread or note covers it. */
 export function RoomView({ roomId, onOpenRoom, onBack }: RoomViewProps) {
   const t = useT();
+  const chat = useChat();
+  const { inlinesReplies } = chat;
   const paneId = `kodama${useId()}`;
   const room = useChatState(({ rooms }) => rooms.get(roomId));
   const openRoom = useRef(onOpenRoom);
   openRoom.current = onOpenRoom;
-  const [navigation] = useState(() => roomNavigation(roomId, (id) => openRoom.current?.(id)));
+  const [navigation] = useState(() =>
+    roomNavigation(roomId, (id) => openRoom.current?.(id), inlinesReplies),
+  );
   const { panel, root, note, seq } = useSyncExternalStore(
     navigation.onChange,
     navigation.currentRoute,
   ) as RoomRoute;
   const hasPanel = room !== undefined && panel !== undefined;
+  const { readSeq = 0, unreadThreads = 0 } = room ?? {};
+  useEffect(() => {
+    if (inlinesReplies && unreadThreads > 0) {
+      markRepliesRead(chat, roomId, readSeq);
+    }
+  }, [chat, inlinesReplies, roomId, readSeq, unreadThreads]);
   const closePanel = () => {
     navigation.navigate({ page: "room", roomId });
     // The room is inert until the next render.
@@ -40,17 +67,22 @@ export function RoomView({ roomId, onOpenRoom, onBack }: RoomViewProps) {
     <NavigationContext.Provider value={navigation}>
       {onBack && <Header room={room} onBack={onBack} />}
       <div className="relative flex min-h-0 flex-1">
-        <div {...(hasPanel && INERT)} className="flex min-w-0 flex-1">
-          <CoveredContext.Provider value={useContext(CoveredContext) || hasPanel}>
-            <RoomPage
-              roomId={roomId}
-              seq={hasPanel ? undefined : seq}
-              threadSeq={root}
-              paneId={paneId}
-              messageSlots={MESSAGE_SLOTS}
-              Tools={Tools}
-            />
-          </CoveredContext.Provider>
+        <div {...(hasPanel && INERT)} className="flex min-w-0 flex-1 flex-col">
+          <Suspense>
+            {room && unreadThreads > 0 && !inlinesReplies && <UnreadReplies room={room} />}
+          </Suspense>
+          <div className="flex min-h-0 flex-1">
+            <CoveredContext.Provider value={useContext(CoveredContext) || hasPanel}>
+              <RoomPage
+                roomId={roomId}
+                seq={hasPanel ? undefined : seq}
+                threadSeq={root}
+                paneId={paneId}
+                messageSlots={inlinesReplies ? INLINE_SLOTS : MESSAGE_SLOTS}
+                Tools={Tools}
+              />
+            </CoveredContext.Provider>
+          </div>
         </div>
         {hasPanel && (
           <section

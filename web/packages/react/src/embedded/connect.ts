@@ -17,6 +17,7 @@ interface Options {
   readonly baseUrl: string;
   readonly tokenUrl: string;
   readonly tokenFetch: typeof fetch;
+  readonly threads: boolean;
 }
 
 type Report = (result: Chat | "signedOut") => void;
@@ -93,7 +94,10 @@ class EmbeddedSession {
   async open(): Promise<void> {
     const { signal } = this.#closed;
     try {
-      const chat = createChat(await TokenSession.open({ ...this.#options, signal }));
+      const chat = createChat(
+        await TokenSession.open({ ...this.#options, signal }),
+        this.#options.threads,
+      );
       await holdUser(chat.client.userId, this.app, signal);
       signal.throwIfAborted();
       this.#start(chat);

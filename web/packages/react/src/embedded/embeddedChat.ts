@@ -32,9 +32,10 @@ export const PLUGINS = [
   tabStoragePlugin,
 ];
 
-export function createChat(session: TokenSession): Chat {
+export function createChat(session: TokenSession, hasThreads: boolean): Chat {
   // Without `calls`, so that the server does not count on this page to ring.
   return new Chat(session, session.user as Self, undefined, PLUGINS, {
     features: ["state", "focus", "ephemeral"],
+    inlinesReplies: !hasThreads,
   });
 }

@@ -3,6 +3,7 @@ import type { Message } from "@kodama/client";
 import { useStableCallback } from "@kodama/ui/browser";
 import { type ComponentType, type ReactNode, useEffect, useMemo, useState } from "react";
 import { KodamaContext, type Runtime } from "./context.js";
+import type { MessageAction } from "./messageActions.js";
 
 export interface KodamaProviderProps {
   /** The URL of the Kodama server, such as `https://chat.example.com`. */
@@ -19,6 +20,13 @@ export interface KodamaProviderProps {
   readonly messageTypes?:
     | Readonly<Record<string, ComponentType<{ readonly message: Message }>>>
     | undefined;
+  /** The actions of all messages, or a function that returns those of one. Default: `DEFAULT_MESSAGE_ACTIONS`. */
+  readonly messageActions?:
+    | readonly MessageAction[]
+    | ((message: Message) => readonly MessageAction[])
+    | undefined;
+  /** If false, users cannot start threads, and replies appear among a room's messages. Default: true. */
+  readonly threads?: boolean | undefined;
   /** A BCP 47 tag. Default: the page's `lang`. If Kodama lacks that language, the browser's. */
   readonly language?: string | undefined;
   readonly children?: ReactNode;
@@ -29,7 +37,7 @@ export interface KodamaProviderProps {
  * page, and change its `key` when the user changes.
  */
 export function KodamaProvider(props: KodamaProviderProps): ReactNode {
-  const { baseUrl, tokenUrl, language, messageTypes } = props;
+  const { baseUrl, tokenUrl, language, messageTypes, messageActions, threads = true } = props;
   const [runtime, setRuntime] = useState<Runtime>();
   const [session, setSession] = useState<Chat | "signedOut">();
   const tokenFetch = useStableCallback((...request: Parameters<typeof fetch>) =>
@@ -40,14 +48,20 @@ export function KodamaProvider(props: KodamaProviderProps): ReactNode {
     loadRuntime(language).then(setRuntime, reportError);
   }, [language]);
   useEffect(() => {
-    const close = runtime?.connect({ baseUrl, tokenUrl, tokenFetch }, setSession);
+    const close = runtime?.connect({ baseUrl, tokenUrl, tokenFetch, threads }, setSession);
     return () => {
       close?.();
       setSession(undefined);
     };
-  }, [runtime, baseUrl, tokenUrl]);
+  }, [runtime, baseUrl, tokenUrl, threads]);
 
-  const extensions = useMemo(() => ({ messageTypes }), [messageTypes]);
+  const extensions = useMemo(
+    () => ({
+      messageTypes,
+      messageActions: typeof messageActions === "object" ? () => messageActions : messageActions,
+    }),
+    [messageTypes, messageActions],
+  );
   const kodama = useMemo(() => {
     const isSignedOut = session === "signedOut";
     return { runtime, chat: isSignedOut ? undefined : session, isSignedOut, extensions };

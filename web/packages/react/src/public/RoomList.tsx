@@ -1,7 +1,7 @@
 import type { Room } from "@kodama/client";
 import type { ReactNode } from "react";
 import { useKodama } from "./context.js";
-import { useConnection, useRooms } from "./hooks.js";
+import { type RoomQuery, useConnection, useRooms } from "./hooks.js";
 
 export interface RoomListProps {
   /** The ID of the highlighted room. */
@@ -9,19 +9,23 @@ export interface RoomListProps {
   readonly onSelect: (roomId: string) => void;
   /** Returns a line that appears below a room's name, such as an order number. */
   readonly subtitle?: ((room: Room) => ReactNode) | undefined;
+  /** Returns whether to list a room. It is applied to all of the user's rooms. */
+  readonly filter?: RoomQuery["filter"];
+  /** Compares two rooms, as for `Array.sort`. It is applied to all of the user's rooms. */
+  readonly sort?: RoomQuery["sort"];
   readonly className?: string | undefined;
 }
 
 /** The user's rooms, most recently active first, with their last messages and unread counts. */
-export function RoomList({ className = "", ...props }: RoomListProps): ReactNode {
+export function RoomList({ className = "", filter, sort, ...props }: RoomListProps): ReactNode {
   const { runtime, chat } = useKodama();
   const connection = useConnection();
-  const rooms = useRooms();
+  const rooms = useRooms({ filter, sort });
   return (
     <div className={`kodama kodama-room-list ${className}`}>
       {runtime && (
         <runtime.Frame chat={chat} connection={connection}>
-          <runtime.RoomListView {...props} rooms={rooms} />
+          <runtime.RoomListView {...props} rooms={rooms} isFiltered={filter !== undefined} />
         </runtime.Frame>
       )}
     </div>

@@ -1,7 +1,9 @@
 import { byActivity, type Chat, type ChatState, isMuted } from "@kodama/chat";
 import { sendQueueOf } from "@kodama/chat/attachments";
 import {
+  type FollowedThread,
   isInRoom,
+  type KodamaClient,
   type Message,
   type OutboxEntry,
   type Room,
@@ -10,15 +12,32 @@ import {
   type User,
 } from "@kodama/client";
 import { useEffect, useMemo, useState, useSyncExternalStore } from "react";
+import {
+  byLatestActivity,
+  byRoom,
+  countUnread,
+  markRepliesRead,
+  type ThreadsByRoom,
+} from "../embedded/replies.js";
 import { useKodama } from "./context.js";
 
 /** `offline` follows a lost connection, which is retried. `signed_out` is final. */
 export type Connection = "connecting" | "online" | "offline" | "signed_out";
 
+/** With either function, all of the user's rooms are loaded. */
+export interface RoomQuery {
+  /** Returns whether to include a room. */
+  readonly filter?: ((room: Room) => unknown) | undefined;
+  /** Compares two rooms, as for `Array.sort`. Equal rooms stay most recently active first. */
+  readonly sort?: ((a: Room, b: Room) => number) | undefined;
+}
+
 export interface RoomTimeline {
   readonly status: "loading" | "ready" | "failed";
-  /** The loaded messages, oldest first, without thread replies. */
+  /** The loaded messages, oldest first. They include thread replies only if threads are turned off. */
   readonly messages: readonly Message[];
+  /** The loaded thread replies that `messages` omits, oldest first. */
+  readonly replies: readonly Message[];
   /** The user's messages that the server has rejected or not yet stored. */
   readonly pending: readonly OutboxEntry[];
   /** Whether the room has older messages. */
@@ -26,7 +45,11 @@ export interface RoomTimeline {
   loadBefore(): void;
   /** Queues a message. It is sent exactly once, also after an outage. Throws while no user is signed in. */
   send(content: string, options?: SendOptions): void;
-  /** Marks the loaded messages as read. */
+  /** Sends a rejected message of `pending` again. */
+  retry(clientId: string): void;
+  /** Removes a message from `pending`. Returns false if the server may already have it. */
+  discard(clientId: string): boolean;
+  /** Marks the loaded messages and replies as read. */
   markRead(): void;
 }
 
@@ -43,6 +66,26 @@ function useChatValue<T>(select: (state: ChatState) => T): T | undefined {
   );
 }
 
+const NO_THREADS: readonly FollowedThread[] = [];
+
+function useThreads(): ThreadsByRoom {
+  const list = useKodama().chat?.threads.list;
+  const threads = useSyncExternalStore(
+    list?.store.subscribe ?? subscribeToNothing,
+    () => list?.items ?? NO_THREADS,
+    () => NO_THREADS,
+  );
+  return useMemo(() => byRoom(threads), [threads]);
+}
+
+/**
+ * Returns the provider's client, for other API calls and events. Undefined until the user is known,
+ * after a sign-out, and on a server. The provider starts and closes it.
+ */
+export function useClient(): KodamaClient | undefined {
+  return useKodama().chat?.client;
+}
+
 export function useConnection(): Connection {
   const { isSignedOut } = useKodama();
   const current = useChatValue(
@@ -53,19 +96,38 @@ export function useConnection(): Connection {
 }
 
 /** Returns the user's rooms, most recently active first. Empty until they have loaded. */
-export function useRooms(): readonly Room[] {
+export function useRooms({ filter, sort }: RoomQuery = {}): readonly Room[] {
+  const { chat } = useKodama();
+  const needsAll = filter !== undefined || sort !== undefined;
+  useEffect(() => {
+    if (needsAll) {
+      chat?.rooms.loadAll();
+    }
+  }, [chat, needsAll]);
   const rooms = useChatValue(({ rooms }) => rooms);
-  return useMemo(() => (rooms ? byActivity(rooms) : []), [rooms]);
+  const threads = useThreads();
+  const all = useMemo(
+    () => (rooms ? byLatestActivity(byActivity(rooms), threads) : []),
+    [rooms, threads],
+  );
+  return useMemo(() => {
+    const matching = filter ? all.filter((room) => filter(room)) : all;
+    return sort ? matching.toSorted(sort) : matching;
+  }, [all, filter, sort]);
 }
 
-/** Returns the number of unread messages in one room, or in all rooms that are not muted. */
+/** Returns the number of unread messages and thread replies in one room, or in all rooms that are not muted. */
 export function useUnreadCount(roomId?: string): number {
+  const { chat } = useKodama();
+  const threads = useThreads();
+  const countOf = (room: Room | undefined) =>
+    chat && room ? countUnread(chat, room, threads.get(room.roomId)) : 0;
   const count = useChatValue(({ rooms }) =>
     roomId === undefined
       ? [...rooms.values()]
           .filter(({ role, notificationSettings }) => role && !isMuted(notificationSettings))
-          .reduce((sum, { unread }) => sum + unread, 0)
-      : rooms.get(roomId)?.unread,
+          .reduce((sum, room) => sum + countOf(room), 0)
+      : countOf(rooms.get(roomId)),
   );
   return count ?? 0;
 }
@@ -107,11 +169,14 @@ export function useTimeline(roomId: string): RoomTimeline {
     () => timeline?.get(),
     nothing,
   );
-  return useMemo(
-    () => ({
+  return useMemo(() => {
+    const { messages = [], pending = [] } = view ?? {};
+    const isShown = chat?.inlinesReplies ? () => true : isInRoom;
+    return {
       status: view?.status ?? "loading",
-      messages: view?.messages.filter(isInRoom) ?? [],
-      pending: view?.pending.filter(isInRoom) ?? [],
+      messages: messages.filter(isShown),
+      replies: messages.filter((message) => !isShown(message)),
+      pending: pending.filter(isShown),
       hasBefore: view?.hasBefore ?? false,
       loadBefore: () => void timeline?.loadBefore(),
       send: (content, options) => {
@@ -120,8 +185,18 @@ export function useTimeline(roomId: string): RoomTimeline {
         }
         sendQueueOf(chat).send(roomId, content, options);
       },
-      markRead: () => chat?.reads.room(roomId, view?.messages.at(-1)?.seq ?? 0),
-    }),
-    [chat, roomId, timeline, view],
-  );
+      retry: (clientId) => chat?.client.retry(clientId),
+      discard: (clientId) => chat?.client.discard(clientId) ?? false,
+      markRead: () => {
+        const last = messages.at(-1);
+        if (chat && last) {
+          chat.reads.room(roomId, last.seq);
+          // The server reports the unread thread of a live reply only a moment later.
+          if (last.threadSeq || chat.store.getState().rooms.get(roomId)?.unreadThreads) {
+            markRepliesRead(chat, roomId, last.seq);
+          }
+        }
+      },
+    };
+  }, [chat, roomId, timeline, view]);
 }

@@ -74,7 +74,7 @@ const LanguageContext = createContext<Language | null>(null);
 /** Provides the current language and re-renders the app when it changes. */
 export function LanguageProvider({ children }: { readonly children: ReactNode }) {
   const language = useLanguage((state) => state.language);
-  return createElement(LanguageContext, { value: language }, children);
+  return createElement(LanguageContext.Provider, { value: language }, children);
 }
 
 /**

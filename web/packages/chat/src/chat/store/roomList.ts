@@ -35,6 +35,7 @@ export class RoomList {
   readonly #withPendingReads: (room: Room) => Room;
   #listRequest: Promise<unknown> | undefined;
   #isLoaded = false;
+  #needsAll = false;
   /** Orders requests and events. */
   #clock = 0;
   /** By room: when the last event changed it, and when the request for its stored state began. */
@@ -122,6 +123,14 @@ export class RoomList {
     }
   }
 
+  /** Loads all pages of the room list, now and after each reconnect. A failure is retried. */
+  loadAll(): void {
+    if (!this.#needsAll && this.#store.getState().roomsCursor !== undefined) {
+      void this.load();
+    }
+    this.#needsAll = true;
+  }
+
   loadSoon(): void {
     this.#refresher.enqueue("rooms", this.#fetchAll);
   }
@@ -142,10 +151,11 @@ export class RoomList {
       for (const { roomId } of page.rooms) {
         listed.add(roomId);
       }
-    } while (cursor !== undefined && listed.size < requested);
+    } while (cursor !== undefined && (this.#needsAll || listed.size < requested));
     this.#isLoaded = true;
     store.setState(({ rooms, storedRooms }) => ({
       roomsCursor: cursor,
+      hasAllRooms: cursor === undefined,
       rooms: [...storedRooms].reduce(withoutRoom, rooms),
       storedRooms: new Set(),
     }));
@@ -165,9 +175,9 @@ export class RoomList {
     const accept = this.#begin();
     const page = await this.#api.rooms({ cursor });
     accept(page.rooms);
-    this.#store.setState((state) => ({
-      roomsCursor: state.roomsCursor === cursor ? page.nextCursor : state.roomsCursor,
-    }));
+    if (this.#store.getState().roomsCursor === cursor) {
+      this.#store.setState({ roomsCursor: page.nextCursor, hasAllRooms: !page.nextCursor });
+    }
   }
 
   /** Searches by name if rooms or members of group messages are not loaded, and adds the results. */

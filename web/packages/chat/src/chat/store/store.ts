@@ -52,6 +52,8 @@ export interface ChatState {
   readonly storedRooms: ReadonlySet<string>;
   /** The cursor of the next page of rooms. Undefined if all are loaded. */
   readonly roomsCursor: string | undefined;
+  /** Whether the last page of rooms has been loaded. */
+  readonly hasAllRooms: boolean;
   /** Requested rooms that do not exist or that the user cannot access. */
   readonly missingRooms: ReadonlySet<string>;
 
@@ -105,6 +107,7 @@ export function createChatStore(self: Self) {
     roomsStatus: "loading",
     storedRooms: new Set(),
     roomsCursor: undefined,
+    hasAllRooms: false,
     missingRooms: new Set(),
     groupMembers: new Map(),
     notificationSettings: null,

@@ -1,19 +1,20 @@
 import type { Message, Room } from "@kodama/client";
 import { cx, Dialog, DialogBody } from "@kodama/ui";
-import { useNavigation } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
 import { ChevronLeft, ChevronRight, Ellipsis, SmilePlus, Zap } from "lucide-react";
 import { useState } from "react";
 import { useChat } from "../../chat/context";
+import { useOffers } from "../../chat/extensions";
 import { EmojiGlyph } from "../emoji/EmojiGlyph";
 import { type ActionGroups, groupActions, SHEET } from "./actionGroups";
 import { Excerpt } from "./Excerpt";
 import { isTextReaction, useFrequentReactions } from "./frequentReactions";
-import { type EmojiSlot, messageActions } from "./messageActions";
+import type { EmojiSlot } from "./messageActions";
 import { toggleReaction } from "./messageChanges";
 import { isWritable } from "./permissions";
 import { reactionName } from "./Reactions";
 import { type MessageInRoom, useMessageShortcuts } from "./useMessageShortcuts";
+import { useOfferedActions } from "./useOfferedActions";
 
 const ROW = "flex min-h-11 w-full items-center gap-4 rounded-lg px-2 text-start";
 
@@ -35,7 +36,9 @@ export default function MessageSheet({
   const chat = useChat();
   const [isChoosing, setChoosing] = useState(false);
   const [showsMore, setShowsMore] = useState(false);
-  const actions = messageActions(chat, useNavigation(), message, room, rootSeq);
+  const actions = useOfferedActions(room, rootSeq)(message);
+  const canReact = useOffers(message, "react") && isWritable(chat, room);
+  const hasShortcuts = useOffers(message, "botShortcuts");
   const { common, more, last } = groupActions(actions, SHEET);
   const frequent = useFrequentReactions((state) => state.signs);
   const choose = (reaction: string) => {
@@ -52,7 +55,7 @@ export default function MessageSheet({
           emojiSlot(choose)
         ) : (
           <>
-            {!showsMore && isWritable(chat, room) && (
+            {!showsMore && canReact && (
               <div className="flex items-center justify-between gap-1 pb-2">
                 {frequent.map((emoji) => (
                   <button
@@ -78,24 +81,28 @@ export default function MessageSheet({
               </div>
             )}
             {!showsMore && <Groups groups={common} onClose={onClose} />}
-            <div className="border-t border-line py-1">
-              <button
-                type="button"
-                aria-expanded={showsMore}
-                onClick={() => setShowsMore(!showsMore)}
-                className={cx(ROW, showsMore && "font-semibold")}
-              >
-                {showsMore ? (
-                  <ChevronLeft size={17} aria-hidden="true" />
-                ) : (
-                  <Ellipsis size={17} aria-hidden="true" />
-                )}
-                <span className="flex-1">{t("message.moreActions")}</span>
-                {!showsMore && <ChevronRight size={17} aria-hidden="true" />}
-              </button>
-            </div>
+            {(more.length > 0 || hasShortcuts) && (
+              <div className="border-t border-line py-1">
+                <button
+                  type="button"
+                  aria-expanded={showsMore}
+                  onClick={() => setShowsMore(!showsMore)}
+                  className={cx(ROW, showsMore && "font-semibold")}
+                >
+                  {showsMore ? (
+                    <ChevronLeft size={17} aria-hidden="true" />
+                  ) : (
+                    <Ellipsis size={17} aria-hidden="true" />
+                  )}
+                  <span className="flex-1">{t("message.moreActions")}</span>
+                  {!showsMore && <ChevronRight size={17} aria-hidden="true" />}
+                </button>
+              </div>
+            )}
             <Groups groups={showsMore ? more : last} onClose={onClose} />
-            {showsMore && <BotShortcuts message={message} room={room} onClose={onClose} />}
+            {showsMore && hasShortcuts && (
+              <BotShortcuts message={message} room={room} onClose={onClose} />
+            )}
           </>
         )}
       </DialogBody>
@@ -135,11 +142,10 @@ function Groups({
   readonly groups: ActionGroups;
   readonly onClose: () => void;
 }) {
-  const t = useT();
   return groups.map((group) => (
     <ul key={group[0]?.name} className="border-t border-line py-1">
-      {group.map(({ name, label, icon, danger, run }) => (
-        <li key={name}>
+      {group.map(({ label, icon, danger, run }) => (
+        <li key={label}>
           <button
             type="button"
             onClick={() => {
@@ -148,8 +154,8 @@ function Groups({
             }}
             className={cx(ROW, danger && "text-danger")}
           >
-            {icon}
-            <span>{t(label)}</span>
+            <span className="flex w-4.5 shrink-0 justify-center">{icon}</span>
+            <span>{label}</span>
           </button>
         </li>
       ))}

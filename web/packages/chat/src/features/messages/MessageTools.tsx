@@ -10,13 +10,13 @@ import {
   Popover,
   useLongPress,
 } from "@kodama/ui";
-import { useNavigation } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
 import { Ellipsis, SmilePlus } from "lucide-react";
 import {
   type Ref,
   Suspense,
   useCallback,
+  useContext,
   useEffect,
   useLayoutEffect,
   useRef,
@@ -25,6 +25,7 @@ import {
 import { createPortal } from "react-dom";
 import { useStore } from "zustand";
 import { useChat, useIsBlocked } from "../../chat/context";
+import { ExtensionsContext, offers, useOffers } from "../../chat/extensions";
 import { useServerList } from "../../chat/store/serverList";
 import { startEdit, useEditing } from "../drafts/editing";
 import { EmojiGlyph } from "../emoji/EmojiGlyph";
@@ -33,11 +34,12 @@ import { avoidControls } from "./avoidControls";
 import { MessageDialogs } from "./dialogs/MessageDialogs";
 import { toolbarReactions, useFrequentReactions } from "./frequentReactions";
 import { MessageMenuItems } from "./MessageMenuItems";
-import { type EmojiSlot, type MessageAction, messageActions } from "./messageActions";
+import type { EmojiSlot, MessageAction } from "./messageActions";
 import { toggleReaction } from "./messageChanges";
 import { isWritable } from "./permissions";
 import { reactionName } from "./Reactions";
 import { type ActiveMessage, messageAt, useActiveMessage } from "./useActiveMessage";
+import { useOfferedActions } from "./useOfferedActions";
 
 const MessageSheet = lazyComponent(() => import("./MessageSheet"));
 
@@ -70,6 +72,11 @@ export default function MessageTools({ room, messages, rootSeq, pane, emojiSlot 
     ),
     setPressed,
   );
+  const extensions = useContext(ExtensionsContext);
+  const actionsOf = useOfferedActions(room, rootSeq);
+  const hasTools = (message: Message) =>
+    ["react", "botShortcuts"].some((name) => offers(extensions, message, name)) ||
+    actionsOf(message).length > 0;
   const find = useCallback(
     (seq: number | undefined | null) =>
       messages.find((message) => message.seq === seq && message.messageType !== "deleted"),
@@ -94,6 +101,7 @@ export default function MessageTools({ room, messages, rootSeq, pane, emojiSlot 
     active &&
     message &&
     !isEdited &&
+    hasTools(message) &&
     createPortal(
       <Toolbar
         barRef={bar}
@@ -110,7 +118,7 @@ export default function MessageTools({ room, messages, rootSeq, pane, emojiSlot 
     <>
       {barSlot}
       <Suspense>
-        {held && (
+        {held && hasTools(held) && (
           <MessageSheet
             room={room}
             rootSeq={rootSeq}
@@ -147,7 +155,10 @@ function Toolbar({
   useServerList(chat.saved.list, (messages) => messages); // The available actions depend on the saved list.
   useIsBlocked(message.userId); // They also depend on the blocked users.
   useStore(translationsOf(chat)); // And on the translations.
-  const actions = messageActions(chat, useNavigation(), message, room, rootSeq);
+  const actions = useOfferedActions(room, rootSeq)(message);
+  const menuActions = actions.filter(({ isInToolbar }) => !isInToolbar);
+  const canReact = useOffers(message, "react") && isWritable(chat, room);
+  const hasMenu = useOffers(message, "botShortcuts") || menuActions.length > 0;
   return (
     <div
       ref={barRef}
@@ -158,7 +169,7 @@ function Toolbar({
         isHigh ? "top-0" : "bottom-full -mb-3",
       )}
     >
-      {isWritable(chat, room) && (
+      {canReact && (
         <>
           {frequent.map((reaction) => (
             <button
@@ -186,29 +197,27 @@ function Toolbar({
               })
             }
           </Popover>
-          <span className="mx-0.5 h-4 border-s border-line" />
+          <span className="mx-0.5 h-4 border-s border-line last:hidden" />
         </>
       )}
       {actions
         .filter(({ isInToolbar }) => isInToolbar)
         .map(({ name, label, icon, run }) => (
-          <IconButton key={name} label={t(label)} onClick={run} className="md:size-7.5">
+          <IconButton key={name} label={label} onClick={run} className="md:size-7.5">
             {icon}
           </IconButton>
         ))}
-      <Menu
-        trigger={
-          <IconButton label={t("message.more")} className="md:size-7.5">
-            <Ellipsis size={17} aria-hidden="true" />
-          </IconButton>
-        }
-      >
-        <MessageMenuItems
-          message={message}
-          room={room}
-          actions={actions.filter(({ isInToolbar }) => !isInToolbar)}
-        />
-      </Menu>
+      {hasMenu && (
+        <Menu
+          trigger={
+            <IconButton label={t("message.more")} className="md:size-7.5">
+              <Ellipsis size={17} aria-hidden="true" />
+            </IconButton>
+          }
+        >
+          <MessageMenuItems message={message} room={room} actions={menuActions} />
+        </Menu>
+      )}
     </div>
   );
 }
@@ -228,7 +237,8 @@ function useMessageShortcuts(
   bar: { readonly current: HTMLElement | null },
 ): void {
   const chat = useChat();
-  const navigation = useNavigation();
+  const extensions = useContext(ExtensionsContext);
+  const actionsOf = useOfferedActions(room, rootSeq);
   useLayoutEffect(() => {
     const focused = () => {
       const { activeElement } = document;
@@ -239,14 +249,15 @@ function useMessageShortcuts(
     /** Runs an action on the focused message. Returns false if it is not available to the user. */
     const act = (name: MessageAction["name"]) => {
       const message = focused();
-      const actions = message ? messageActions(chat, navigation, message, room, rootSeq) : [];
-      const action = actions.find((candidate) => candidate.name === name);
+      const action = message && actionsOf(message).find((candidate) => candidate.name === name);
       return action === undefined ? false : action.run();
     };
     const reactWith = ({ key }: KeyboardEvent) => {
       const message = focused();
       const reaction = useFrequentReactions.getState().signs[Number(key) - 1];
-      return message === undefined || reaction === undefined
+      return message === undefined ||
+        reaction === undefined ||
+        !offers(extensions, message, "react")
         ? false
         : toggleReaction(chat, message, reaction);
     };
@@ -281,12 +292,12 @@ function useMessageShortcuts(
                     userId === chat.client.userId && !call && find(seq) !== undefined,
                 )
               : undefined;
-            return last === undefined ? false : startEdit(last);
+            return last !== undefined && offers(extensions, last, "edit") && startEdit(last);
           },
         },
         "whileEmpty",
       ),
     ];
     return () => ends.forEach((end) => void end());
-  }, [chat, navigation, room, rootSeq, part, messages, find, bar]);
+  }, [chat, extensions, actionsOf, part, messages, find, bar]);
 }

@@ -1,6 +1,7 @@
 import type { Message } from "@kodama/client";
 import { useT } from "@kodama/ui/i18n";
 import { useChat } from "../../chat/context";
+import { useOffers } from "../../chat/extensions";
 import { GOT_IT, LATER } from "./frequentReactions";
 import { toggleReaction } from "./messageChanges";
 import { reactionName } from "./Reactions";
@@ -9,6 +10,9 @@ import { reactionName } from "./Reactions";
 export function QuickReplies({ message }: { readonly message: Message }) {
   const t = useT();
   const chat = useChat();
+  if (!useOffers(message, "react")) {
+    return null;
+  }
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset is for forms
     <div

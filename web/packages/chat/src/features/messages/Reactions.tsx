@@ -2,6 +2,7 @@ import type { Message, Reaction } from "@kodama/client";
 import { AvatarStack, cx } from "@kodama/ui";
 import { type Translate, useLanguage, useT } from "@kodama/ui/i18n";
 import { useChat, useChatState } from "../../chat/context";
+import { useOffers } from "../../chat/extensions";
 import { useUsers } from "../../chat/store/useUsers";
 import { EmojiGlyph } from "../emoji/EmojiGlyph";
 import { GOT_IT, LATER } from "./frequentReactions";
@@ -36,17 +37,19 @@ function Chip({ message, reaction }: { readonly message: Message; readonly react
   const users = useUsers(userIds);
   const name = reactionName(reaction.reaction, t);
   const label = useReactorNames(reaction, users);
+  const canReact = useOffers(message, "react");
   return (
     <button
       type="button"
       aria-pressed={mine}
+      disabled={!canReact}
       title={label}
       onClick={() => toggleReaction(chat, message, reaction.reaction)}
       className={cx(
         "inline-flex min-h-7 items-center gap-1.5 rounded-full border px-2 text-fine max-md:min-h-9 max-md:px-2.5",
         mine
           ? "border-ink-faint bg-press font-semibold text-ink"
-          : "border-line bg-wash text-ink-soft hover:bg-press",
+          : "border-line bg-wash text-ink-soft enabled:hover:bg-press",
       )}
     >
       <span className="sr-only">{`${name}: ${label}`}</span>

@@ -50,7 +50,7 @@ import { canEdit, canPost, isWritable, managesAsMember } from "./permissions";
 /** Renders the full emoji picker and calls back with the chosen emoji. */
 export type EmojiSlot = (onChoose: (emoji: string) => void) => ReactNode;
 
-/** A message action. The menu, the phone sheet and the keyboard shortcuts share these. */
+/** A built-in message action. The menu, the phone sheet and the keyboard shortcuts share these. */
 export interface MessageAction {
   readonly name:
     | "quote"
@@ -148,16 +148,17 @@ export function messageActions(
       icon: <Reply size={17} aria-hidden="true" />,
       run: () => draftsOf(chat).update(draftKeyOf(room.roomId, rootSeq), { quoteSeq: message.seq }),
     },
-    rootSeq === undefined && {
-      name: "thread",
-      label: "message.thread",
-      icon: <MessagesSquare size={17} aria-hidden="true" />,
-      isInToolbar: true,
-      run: () => {
-        const root = message.threadSeq ?? message.seq;
-        navigate({ page: "room", roomId: room.roomId, panel: "thread", root });
+    rootSeq === undefined &&
+      !chat.inlinesReplies && {
+        name: "thread",
+        label: "message.thread",
+        icon: <MessagesSquare size={17} aria-hidden="true" />,
+        isInToolbar: true,
+        run: () => {
+          const root = message.threadSeq ?? message.seq;
+          navigate({ page: "room", roomId: room.roomId, panel: "thread", root });
+        },
       },
-    },
     {
       name: "save",
       label: isSaved ? "message.unsave" : "message.save",
@@ -262,7 +263,7 @@ export function messageActions(
       label: "message.markUnread",
       icon: <MailPlus size={17} aria-hidden="true" />,
       run: () =>
-        isInRoom(message) && (rootSeq ?? message.seq) === message.seq
+        (isInRoom(message) || chat.inlinesReplies) && (rootSeq ?? message.seq) === message.seq
           ? markUnread(chat, message, room)
           : chat.reads.markThreadUnread(message),
     },

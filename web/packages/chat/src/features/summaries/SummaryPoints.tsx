@@ -1,10 +1,9 @@
 import type { Room, SummaryPoint } from "@kodama/client";
 import { Button, Link } from "@kodama/ui";
-import { type RoomRoute, useNavigation } from "@kodama/ui/browser";
+import type { RoomRoute } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
-import { useChat } from "../../chat/context";
 import { useCachedMessage } from "../../chat/store/useCachedMessage";
-import { messageActions } from "../messages/messageActions";
+import { useOfferedActions } from "../messages/useOfferedActions";
 
 const KINDS = ["point", "decision", "action"] as const;
 
@@ -69,15 +68,12 @@ export function SummaryPoints({
 /** The message menu's "Make a task", if the menu has it. */
 function MakeTask({ room, seq }: { readonly room: Room; readonly seq: number }) {
   const t = useT();
-  const chat = useChat();
-  const navigation = useNavigation();
+  const actionsOf = useOfferedActions(room, undefined);
   const message = useCachedMessage(room.roomId, seq);
   const action =
     message &&
     message.messageType !== "deleted" &&
-    messageActions(chat, navigation, message, room, undefined).find(
-      ({ name }) => name === "request",
-    );
+    actionsOf(message).find(({ name }) => name === "request");
   return (
     action && (
       <Button size="small" className="ms-auto" onClick={action.run}>

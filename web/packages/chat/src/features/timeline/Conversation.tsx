@@ -168,7 +168,7 @@ function Conversation({
       }
       const { messages, error } = timeline?.get() ?? {};
       const found = messages?.find((message) => message.seq === to);
-      if (found && !isInRoom(found)) {
+      if (found && !isInRoom(found) && !chat.inlinesReplies) {
         const root = found.threadSeq ?? to;
         navigate({ page: "room", roomId, panel: "thread", root, seq: to }, "replace");
         return;

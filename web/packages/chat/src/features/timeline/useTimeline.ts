@@ -39,18 +39,19 @@ const noop = {
 const EXPIRED = 3;
 
 /** Removes thread-only replies, and messages that expired while the room was open. */
-function inRoom(view: TimelineView): RoomView {
+function inRoom(view: TimelineView, inlinesReplies: boolean): RoomView {
+  const isShown = inlinesReplies ? () => true : isInRoom;
   const { messages, pending, hasBefore } = view;
   const expired = hasBefore ? 0 : countLeadingDeleted(messages);
-  if (expired < EXPIRED && messages.every(isInRoom) && pending.every(isInRoom)) {
+  if (expired < EXPIRED && messages.every(isShown) && pending.every(isShown)) {
     return view;
   }
-  const shown = messages.slice(expired < EXPIRED ? 0 : expired).filter(isInRoom);
-  const expiredRoots = findExpiredRoots(view, shown.at(-1)?.seq ?? 0);
+  const shown = messages.slice(expired < EXPIRED ? 0 : expired).filter(isShown);
+  const expiredRoots = inlinesReplies ? [] : findExpiredRoots(view, shown.at(-1)?.seq ?? 0);
   return {
     ...view,
     messages: shown,
-    pending: pending.filter(isInRoom),
+    pending: pending.filter(isShown),
     ...(expiredRoots.length > 0 && { expiredRoots }),
   };
 }
@@ -157,6 +158,9 @@ export function useTimeline(
 
   // Newer messages wait for the room list, which decides where the room opens.
   const waits = useChatState((state) => state.roomsStatus !== "failed") && isStored;
-  const view = useMemo(() => inRoom(waits ? upTo(live, lastSeq) : live), [waits, live, lastSeq]);
+  const view = useMemo(
+    () => inRoom(waits ? upTo(live, lastSeq) : live, chat.inlinesReplies),
+    [chat, waits, live, lastSeq],
+  );
   return { timeline, view, opening };
 }
