@@ -45,7 +45,9 @@ export interface ApiOptions {
    * `register`, `login` and `refresh`.
    */
   readonly tokens?: TokenSource | undefined;
-  /** The user to act on behalf of, when an application's backend authenticates with an API key. */
+  /** The API key of an application's backend, in place of `tokens`. Never send it to a browser. */
+  readonly apiKey?: string | undefined;
+  /** With an API key, the user to act on behalf of: a user ID, or `external(externalId)`. */
   readonly inNameOf?: string | undefined;
   readonly fetch?: typeof fetch | undefined;
   /** The request timeout. Default: 30,000. */
@@ -118,11 +120,12 @@ export class KodamaApi extends ApiBase {
   constructor(options: ApiOptions = {}) {
     const baseUrl = options.baseUrl ?? globalThis.location?.origin ?? "";
     const fetchFunction = options.fetch ?? globalThis.fetch.bind(globalThis);
+    const { apiKey } = options;
     const http = new HttpClient(
       baseUrl,
       fetchFunction,
       options.timeoutMs ?? 30_000,
-      options.tokens,
+      apiKey === undefined ? options.tokens : { accessToken: async () => ({ value: apiKey }) },
       options.inNameOf,
       options.strict,
     );
