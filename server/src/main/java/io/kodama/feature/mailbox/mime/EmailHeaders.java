@@ -28,7 +28,8 @@ public final class EmailHeaders {
   private static final Pattern ADDRESS =
       Pattern.compile("(?<!%1$s)%1$s++@%1$s++".formatted("[^\\s\\p{Cntrl}<>()@,;:\"]"));
   private static final Pattern DISPLAY_NAME = Pattern.compile("\"(?:\\\\.|[^\"])*+\"?");
-  private static final Pattern MAIL_SYSTEM = Pattern.compile("(?i)mailer-daemon(?:@.*)?");
+  private static final Pattern MAIL_SYSTEM =
+      Pattern.compile("(?i)(?:mailer-daemon|post_?master)(?:@.*)?");
   private static final Set<String> AUTO_REPLY_FIELDS =
       Set.of("x-autoreply", "x-autorespond", "x-failed-recipients");
 
@@ -107,7 +108,7 @@ public final class EmailHeaders {
 
   private String displayName(String from, InternetAddress sender) {
     int bracket = from.indexOf("<" + sender.getAddress());
-    String name = bracket < 0 ? sender.getPersonal() : from.substring(0, bracket).trim();
+    String name = bracket < 0 ? sender.getPersonal() : from.substring(0, bracket).strip();
     return name == null ? "" : decode(name).replaceAll("^\"|\"$|\\\\(?=[\"\\\\])", "");
   }
 
@@ -123,12 +124,15 @@ public final class EmailHeaders {
 
   /** Returns whether this is a bounce, a vacation reply or other generated email (RFC 3834). */
   public boolean isAutomatic() {
+    Sender sender = sender();
     return !Set.of("", "no").contains(field("Auto-Submitted").value())
         || field("Precedence").value().equals("auto_reply")
         || field("Content-Type").value().equals("multipart/report")
         || raw("Return-Path").filter("<>"::equals).isPresent()
         || AUTO_REPLY_FIELDS.stream().anyMatch(fields::containsKey)
-        || MAIL_SYSTEM.matcher(sender().address()).matches();
+        || MAIL_SYSTEM
+            .matcher(sender.address().isEmpty() ? sender.name() : sender.address())
+            .matches();
   }
 
   Optional<String> raw(String name) {

@@ -47,7 +47,7 @@ public final class EmailParser {
     BODY,
     /** Part of an attached email, which already contains its files. */
     FORWARDED,
-    /** An alternative to a text that is shown, or a resource of it. Only its files matter. */
+    /** An alternative to a text that is shown. Only its files matter. */
     FILES
   }
 
@@ -92,8 +92,12 @@ public final class EmailParser {
       if (role != Role.FILES && !part.isEncoded() && !headers.isAutomatic()) {
         visitForwarded(MimePart.read(part.body(), "text/plain"), depth + 1);
       }
-    } else if (isText(part)) {
+    } else if (isText(part) && part.fileName().isEmpty()) {
       addText(part, role);
+    } else if (isText(part) && texts.isEmpty()) {
+      // Some servers give the body a file name.
+      addText(part, role);
+      attach(part, role);
     } else if (!SIGNATURE_TYPES.contains(type)) {
       attach(part, role);
     }
@@ -176,7 +180,8 @@ public final class EmailParser {
       isShortened |= in.read() >= 0;
       String text = MailCharsets.decode(bytes, part.parameter("charset"));
       isDamaged |= !MailCharsets.isValid(text);
-      return UntrustedText.clean(text);
+      boolean isBinary = !MailCharsets.isValid(text) && text.contains("\0\0");
+      return isBinary ? "" : UntrustedText.clean(text);
     }
   }
 

@@ -97,6 +97,11 @@ record HtmlBody(String markdown, boolean isShortened) {
           element.tagName("div");
         }
       }
+      case "div" -> {
+        if (element.hasClass("yahoo_quoted")) {
+          element.tagName("blockquote");
+        }
+      }
       case "table" -> {
         if (isLayout(element)) {
           element.tagName("p");

@@ -65,7 +65,7 @@ final class MimePart {
         } else {
           // Without indentation, this is a badly folded field or a body without its blank line.
           hasAllHeaders &= lines.startsWith(' ') || lines.startsWith('\t');
-          fields.getLast().append(' ').append(line.trim());
+          fields.getLast().append(' ').append(line.strip());
         }
       }
     }
@@ -96,7 +96,7 @@ final class MimePart {
   }
 
   boolean isAttachment() {
-    return disposition.value().equals("attachment") || fileName().isPresent();
+    return disposition.value().equals("attachment");
   }
 
   boolean isEncoded() {

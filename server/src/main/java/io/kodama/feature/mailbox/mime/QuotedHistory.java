@@ -7,9 +7,11 @@ import static io.kodama.feature.mailbox.mime.ReplyPatterns.FORWARD_SUBJECT;
 import static io.kodama.feature.mailbox.mime.ReplyPatterns.FROM_FIELD;
 import static io.kodama.feature.mailbox.mime.ReplyPatterns.INLINE_ANSWERS;
 import static io.kodama.feature.mailbox.mime.ReplyPatterns.ORIGINAL_MESSAGE;
+import static io.kodama.feature.mailbox.mime.ReplyPatterns.REFERS_BELOW;
 import static io.kodama.feature.mailbox.mime.ReplyPatterns.REPLY_SUBJECT;
 import static io.kodama.feature.mailbox.mime.ReplyPatterns.RULE;
 import static io.kodama.feature.mailbox.mime.ReplyPatterns.SUBJECT_FIELD;
+import static io.kodama.feature.mailbox.mime.ReplyPatterns.TIME;
 
 import io.kodama.model.text.InvisibleMarkers;
 import io.kodama.model.text.TextLine;
@@ -31,6 +33,7 @@ final class QuotedHistory {
   private static final int SHORT_QUOTE_LINES = 6;
 
   private static final int CONTEXT_LINES = 3;
+  private static final int MAX_ATTRIBUTION_LINES = 3;
   private static final int MAX_HEADER_LINES = 12;
 
   /** A longer line is no attribution and no header field. */
@@ -44,6 +47,8 @@ final class QuotedHistory {
   /** The end of a greeting, or of a sentence that introduces pasted text. */
   private static final Pattern INTRODUCTION = Pattern.compile("[:：,様]$");
 
+  private static final Pattern SENTENCE_END = Pattern.compile("(?:[!?。！？]|[a-z]{4}\\.)$");
+
   /**
    * A line that is not blank.
    *
@@ -52,7 +57,7 @@ final class QuotedHistory {
    */
   private record Line(String markdown, int depth, String text) {
     boolean is(Pattern pattern) {
-      return text.length() <= MAX_PHRASE_LENGTH && pattern.matcher(text).matches();
+      return isPhrase(text, pattern);
     }
   }
 
@@ -65,6 +70,8 @@ final class QuotedHistory {
   private boolean quotesAreHistory;
 
   private boolean announcesAnswers;
+  private boolean refersBelow;
+  private boolean hasQuote;
 
   private QuotedHistory(String markdown, String subject, boolean isHtml) {
     this.subject = subject;
@@ -72,7 +79,7 @@ final class QuotedHistory {
     this.quotesAreHistory = !isHtml;
     int from = 0;
     for (TextLine line : TextLine.split(markdown)) {
-      String text = MARKUP.matcher(line.content()).replaceAll("").strip();
+      String text = UntrustedText.oneLine(MARKUP.matcher(line.content()).replaceAll(""));
       if (!line.content().isBlank()) {
         lines.add(new Line(markdown.substring(from, line.to()), line.depth(), text));
         from = line.to();
@@ -120,6 +127,7 @@ final class QuotedHistory {
         return;
       } else {
         announcesAnswers |= INLINE_ANSWERS.matcher(line.text()).find();
+        refersBelow |= REFERS_BELOW.matcher(line.text()).find();
         kept.add(line);
         at++;
       }
@@ -131,6 +139,7 @@ final class QuotedHistory {
     return REPLY_SUBJECT.matcher(subject).lookingAt()
         && !kept.isEmpty()
         && !announcesAnswers
+        && !refersBelow
         && !isIntroduced();
   }
 
@@ -152,7 +161,10 @@ final class QuotedHistory {
     boolean isHistory = isAttributed || (quotesAreHistory && isLong && !isIntroduced());
     quotesAreHistory |= isAttributed;
     boolean isLast = end == lines.size() || lines.get(end).text().equals("--");
-    if (!isHistory || (!isLast && !isLong)) {
+    // Announced answers that are not between quotes are within one.
+    boolean holdsAnswers = announcesAnswers && isLast && !hasQuote;
+    hasQuote = true;
+    if (!isHistory || holdsAnswers || (!isLast && !isLong)) {
       kept.addAll(lines.subList(start, end));
     } else if (!isLast) {
       kept.addAll(lines.subList(start, quote));
@@ -167,14 +179,25 @@ final class QuotedHistory {
     if (lines.get(at).is(ORIGINAL_MESSAGE) || lines.get(at).is(ATTRIBUTION)) {
       return at + 1;
     }
-    if (at + 1 == lines.size() || lines.get(at + 1).is(ATTRIBUTION)) {
+    // Only a line with a time and an address is long enough to be wrapped.
+    String text = lines.get(at).text();
+    if (!TIME.matcher(text).find()) {
       return at;
     }
-    Line next = lines.get(at + 1);
-    Line joined = new Line("", 0, lines.get(at).text() + " " + next.text());
-    boolean isWrapped =
-        next.depth() == lines.get(at).depth() && !next.markdown().startsWith("\n\n");
-    return isWrapped && joined.is(ATTRIBUTION) ? at + 2 : at;
+    for (int i = at + 1; i < Math.min(lines.size(), at + MAX_ATTRIBUTION_LINES); i++) {
+      Line next = lines.get(i);
+      if (TIME.matcher(next.text()).find()
+          || next.markdown().startsWith("\n\n")
+          || next.depth() != lines.get(at).depth()
+          || SENTENCE_END.matcher(text).find()) {
+        break;
+      }
+      text += " " + next.text();
+      if (text.contains("@") && isPhrase(text, ATTRIBUTION)) {
+        return i + 1;
+      }
+    }
+    return at;
   }
 
   /**
@@ -201,6 +224,10 @@ final class QuotedHistory {
 
   private boolean isField(int at) {
     return lines.get(at).is(SUBJECT_FIELD) || lines.get(at).is(DATE_FIELD);
+  }
+
+  private static boolean isPhrase(String text, Pattern pattern) {
+    return text.length() <= MAX_PHRASE_LENGTH && pattern.matcher(text).matches();
   }
 
   /** A quoted subject may be wrapped, and a ticket system may have appended its number. */

@@ -28,7 +28,7 @@ final class ReplyPatterns {
                   + "|(?:schrieb|schreef|skrev|napisał).*(?=:)) ?[:：]? ?-*+",
               // Japanese, Chinese and Korean clients start with the date.
               "\\(?\\d{2,4}[/年.년-] ?\\d.*(?:" + ADDRESS + "|wrote|書きました|のメール|のメッセージ|写道|작성) ?[:：]",
-              "[^<>。]{0,60}<[^ <>]++> ?(?:wrote|writes|さんは書きました) ?[:：]",
+              "[^<>。]{0,60}<[^ <>]++> ?(?:wrote|writes|schrieb(?: am .*)?) ?[:：]",
               "[^。]{1,60}さんは書きました ?(?:\\([^()]*+\\))?[:：]"));
 
   static final Pattern ORIGINAL_MESSAGE =
@@ -47,11 +47,15 @@ final class ReplyPatterns {
       field("Sent|Date|送信日時|日付|日時|Gesendet|Datum|Envoyé|Enviado(?: el)?|Verzonden|发送时间|보낸 날짜");
   static final Pattern SUBJECT_FIELD = field("Subject|件名|Betreff|Objet|Asunto|Onderwerp|主题|제목");
 
-  /** Announces answers within the history, which Outlook does not distinguish from it. */
+  /** Announces answers that were typed into the history, or that the history is forwarded. */
   static final Pattern INLINE_ANSWERS =
       compile(
-          "\\b(?:below|in-?line|in (?:red|blue|green|bold|caps)|forward(?:ing|ed))\\b"
-              + "|下記|以下|文中|インライン|[赤青]字|朱書|転送");
+          "\\b(?:in-?line|in (?:red|blue|green|bold|caps)|forward(?:ing|ed))\\b"
+              + "|文中|インライン|[赤青]字|朱書|転送");
+
+  static final Pattern REFERS_BELOW = compile("\\bbelow\\b|下記|以下");
+
+  static final Pattern TIME = compile("\\d:\\d\\d");
 
   private ReplyPatterns() {}
 

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.feature.mailbox.mime;
+
+import org.jspecify.annotations.NullMarked;
