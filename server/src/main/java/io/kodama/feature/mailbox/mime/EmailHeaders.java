@@ -3,6 +3,9 @@ package io.kodama.feature.mailbox.mime;
 import io.kodama.model.CodePoints;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -51,6 +54,15 @@ public final class EmailHeaders {
             .computeIfAbsent(key(line.substring(0, colon).trim()), _ -> new ArrayList<>())
             .add(line.substring(colon + 1).replaceFirst("^[ \t]++", "").stripTrailing());
       }
+    }
+  }
+
+  /** Parses a header without its body. No content makes it fail. */
+  public static EmailHeaders parse(byte[] header) {
+    try (var lines = new LineScanner(new ByteArrayInputStream(header), 0)) {
+      return HeaderBlock.read(lines).headers();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -6,12 +6,15 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Reads the lines of a file range in constant memory, with their offsets. Not thread-safe. */
+/** Reads the lines of a stream in constant memory, with their offsets. Not thread-safe. */
 final class LineScanner implements Closeable {
+
+  /** The rest of a longer line is skipped. RFC 5322 allows 998 bytes. */
+  private static final int MAX_LINE_BYTES = 16 << 10;
 
   private final InputStream in;
   private final byte[] buffer = new byte[8 << 10];
-  private final byte[] line;
+  private final byte[] line = new byte[MAX_LINE_BYTES];
   private int bufferAt;
   private int bufferEnd;
   private int length;
@@ -19,12 +22,11 @@ final class LineScanner implements Closeable {
   private long next;
 
   /**
-   * @param maxLength the bytes to keep of each line
+   * @param offset that of the first byte
    */
-  LineScanner(FileRange range, int maxLength) throws IOException {
-    this.in = range.open();
-    this.line = new byte[maxLength];
-    this.next = range.from();
+  LineScanner(InputStream in, long offset) {
+    this.in = in;
+    this.next = offset;
   }
 
   /** Moves to the next line, or returns false if there is none. */

@@ -15,11 +15,6 @@ import org.eclipse.angus.mail.util.UUDecoderStream;
 /** An email or one of its parts (RFC 2045 and 2046). The body stays in the file. */
 final class MimePart {
 
-  /** Further header fields are skipped. */
-  private static final int MAX_HEADER_BYTES = 256 << 10;
-
-  private static final int MAX_LINE_BYTES = 16 << 10;
-  private static final Pattern FIELD = Pattern.compile("[!-9;-~]++[ \t]*+:");
   private static final Pattern MEDIA_TYPE = Pattern.compile("[\\w.+-]{1,50}/[\\w.+-]{1,100}");
   private static final Set<String> IDENTITY_ENCODINGS = Set.of("", "7bit", "8bit", "binary");
 
@@ -30,9 +25,9 @@ final class MimePart {
   private final MimeField disposition;
   private final String encoding;
 
-  private MimePart(EmailHeaders headers, boolean hasAllHeaders, FileRange body, String type) {
-    this.headers = headers;
-    this.hasAllHeaders = hasAllHeaders;
+  private MimePart(HeaderBlock header, FileRange body, String type) {
+    this.headers = header.headers();
+    this.hasAllHeaders = header.isComplete();
     this.body = body;
     this.contentType = MimeField.parse(headers.raw("Content-Type").orElse(type));
     this.disposition = headers.field("Content-Disposition");
@@ -43,34 +38,10 @@ final class MimePart {
    * @param defaultType applies if the part has no Content-Type
    */
   static MimePart read(FileRange range, String defaultType) throws IOException {
-    List<StringBuilder> fields = new ArrayList<>();
-    long bodyStart = range.from();
-    boolean hasAllHeaders = true;
-    try (var lines = new LineScanner(range, MAX_LINE_BYTES)) {
-      while (lines.advance()) {
-        String line = lines.text();
-        if (line.isEmpty()) {
-          bodyStart = lines.next();
-          break;
-        }
-        boolean startsField = FIELD.matcher(line).lookingAt() || line.startsWith("From ");
-        if (!startsField && fields.isEmpty()) {
-          break; // A body without headers.
-        }
-        bodyStart = lines.next();
-        if (bodyStart - range.from() > MAX_HEADER_BYTES) {
-          hasAllHeaders = false;
-        } else if (startsField) {
-          fields.add(new StringBuilder(line));
-        } else {
-          // Without indentation, this is a badly folded field or a body without its blank line.
-          hasAllHeaders &= lines.startsWith(' ') || lines.startsWith('\t');
-          fields.getLast().append(' ').append(line.strip());
-        }
-      }
+    try (var lines = new LineScanner(range.open(), range.from())) {
+      HeaderBlock header = HeaderBlock.read(lines);
+      return new MimePart(header, range.between(header.end(), range.to()), defaultType);
     }
-    return new MimePart(
-        new EmailHeaders(fields), hasAllHeaders, range.between(bodyStart, range.to()), defaultType);
   }
 
   EmailHeaders headers() {
@@ -131,7 +102,7 @@ final class MimePart {
     List<FileRange> ranges = new ArrayList<>();
     long start = -1;
     long previousEnd = 0;
-    try (var lines = new LineScanner(body, MAX_LINE_BYTES)) {
+    try (var lines = new LineScanner(body.open(), body.from())) {
       while (ranges.size() < limit && lines.advance()) {
         String line = lines.startsWith('-') ? lines.text().trim() : "";
         if (line.equals(delimiter) || line.equals(closing)) {

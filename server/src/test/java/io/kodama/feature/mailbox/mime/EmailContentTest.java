@@ -82,7 +82,7 @@ class EmailContentTest extends EmailFiles {
   }
 
   private String content(String source) throws IOException {
-    return InvisibleMarkers.strip(EmailContent.of(parse(source), LIMIT).text());
+    return InvisibleMarkers.strip(EmailContent.of(parse(source), LIMIT).texts().getFirst());
   }
 
   @Test
@@ -112,7 +112,8 @@ class EmailContentTest extends EmailFiles {
     Fuzz.forEachSeed(
         random -> {
           String text = "a" + Fuzz.randomText(random, SYNTAX, 30).replace("\n", "z\n") + "z";
-          String content = EmailContent.of(parse("From: a@a.example\n\n" + text), LIMIT).text();
+          String content =
+              EmailContent.of(parse("From: a@a.example\n\n" + text), LIMIT).texts().getFirst();
 
           assertThat(shown(content)).isEqualTo("✉️ a@a.example\n " + text.replace("\n", "\n "));
           assertThat(SyntaxScanner.of(content).lines())
@@ -134,35 +135,44 @@ class EmailContentTest extends EmailFiles {
                           random.nextBoolean() ? HTML : "",
                           Fuzz.randomText(random, HOSTILE, 150)));
           int limit = random.nextInt(400, 1_500);
-          String content = EmailContent.of(email, limit).text();
-          SyntaxScanner syntax = SyntaxScanner.of(content);
+          List<String> texts = EmailContent.of(email, limit).texts();
 
-          assertThat(content).startsWith("✉️ ann@a.example").doesNotContain("\u202E", "\0", "\r");
-          assertThat(content.getBytes(UTF_8).length).isLessThanOrEqualTo(limit);
-          assertThat(Mentions.findCandidates(content)).as(content).isEmpty();
-          assertThat(Mentions.mayMentionAll(content)).isFalse();
-          assertThat(syntax.lines().stream().skip(2)).allMatch(line -> line.depth() > 0);
-          for (InlineElement link : syntax.elements()) {
-            if (link.kind() == InlineElement.Kind.LINK && link.end() < link.to()) {
-              assertThat(content.substring(link.start(), link.end()))
-                  .as(content)
-                  .contains(URI.create(link.urlIn(content)).getHost());
-            }
+          assertThat(texts.getFirst()).startsWith("✉️ ann@a.example");
+          for (int i = 0; i < texts.size(); i++) {
+            assertThat(texts.get(i).getBytes(UTF_8).length).isLessThanOrEqualTo(limit);
+            assertHarmless(texts.get(i), i == 0 ? 2 : 0);
           }
+          assertHarmless(EmailContent.literal(Fuzz.randomText(random, HOSTILE, 10)), 1);
         });
   }
 
-  @Test
-  void shouldReportACut() throws IOException {
-    ReceivedEmail email = parse("From: a@a.example\n\n" + "😀".repeat(100) + " @scope/package");
-    int length = EmailContent.of(email, LIMIT).text().getBytes(UTF_8).length;
-
-    assertThat(EmailContent.of(email, length).isCut()).isFalse();
-    for (int limit = length - 30; limit < length; limit++) {
-      EmailContent content = EmailContent.of(email, limit);
-      assertThat(content.isCut()).isTrue();
-      assertThat(content.text()).endsWith("…").matches("\\P{Cs}*");
-      assertThat(Mentions.findCandidates(content.text())).isEmpty();
+  private static void assertHarmless(String content, int unquotedLines) {
+    SyntaxScanner syntax = SyntaxScanner.of(content);
+    assertThat(content).doesNotContain("\u202E", "\0", "\r");
+    assertThat(Mentions.findCandidates(content)).as("%s", content).isEmpty();
+    assertThat(Mentions.mayMentionAll(content)).isFalse();
+    assertThat(syntax.lines().stream().skip(unquotedLines)).allMatch(line -> line.depth() > 0);
+    for (InlineElement link : syntax.elements()) {
+      if (link.kind() == InlineElement.Kind.LINK && link.end() < link.to()) {
+        assertThat(content.substring(link.start(), link.end()))
+            .as("%s", content)
+            .contains(URI.create(link.urlIn(content)).getHost());
+      }
     }
+  }
+
+  @Test
+  void shouldContinueALongTextAndReportACut() throws IOException {
+    String text = "😀".repeat(100) + "@scope/package\n" + "two words\n".repeat(30) + "end";
+    ReceivedEmail email = parse("From: a@a.example\n\n" + text);
+
+    for (int limit = 400; limit < 450; limit++) {
+      EmailContent content = EmailContent.of(email, limit);
+      content.texts().forEach(part -> assertHarmless(part, 1));
+      assertThat(shown(String.join("\n", content.texts())))
+          .isEqualToIgnoringWhitespace("✉️ a@a.example" + text);
+      assertThat(content.isCut()).isFalse();
+    }
+    assertThat(EmailContent.of(email, 50).isCut()).isTrue();
   }
 }

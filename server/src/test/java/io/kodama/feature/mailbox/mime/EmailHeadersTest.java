@@ -1,5 +1,6 @@
 package io.kodama.feature.mailbox.mime;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -12,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class EmailHeadersTest extends EmailFiles {
 
-  private EmailHeaders headers(String fields) throws IOException {
-    return parse(fields.replace('¶', '\n') + "\n\nText").headers();
+  private EmailHeaders headers(String fields) {
+    return EmailHeaders.parse(fields.replace("¶", "\r\n").getBytes(UTF_8));
   }
 
   @ParameterizedTest
@@ -29,7 +30,7 @@ class EmailHeadersTest extends EmailFiles {
           =?x-unknown?Q?abc?=                              | abc
           見積書                                           | 見積書
           """)
-  void shouldDecodeTheSubject(String raw, String subject) throws IOException {
+  void shouldDecodeTheSubject(String raw, String subject) {
     assertThat(headers("Subject: " + raw).subject()).isEqualTo(subject);
   }
 
@@ -58,13 +59,12 @@ class EmailHeadersTest extends EmailFiles {
           =?utf-8?Q?=3Cceo=40b.example=3E?= <ann@a.example> | <ceo@b.example>  | ann@a.example
           MAILER-DAEMON <>                                 | MAILER-DAEMON     | ''
           """)
-  void shouldSeparateTheNameFromTheAddress(String from, String name, String address)
-      throws IOException {
+  void shouldSeparateTheNameFromTheAddress(String from, String name, String address) {
     assertThat(headers("From: " + from).sender()).isEqualTo(new EmailHeaders.Sender(name, address));
   }
 
   @Test
-  void shouldListRecipientsWithoutThoseInDisplayNames() throws IOException {
+  void shouldListRecipientsWithoutThoseInDisplayNames() {
     EmailHeaders headers =
         headers(
             """
@@ -81,7 +81,7 @@ class EmailHeadersTest extends EmailFiles {
   }
 
   @Test
-  void shouldListTheNearestReferencesAndTheFirst() throws IOException {
+  void shouldListTheNearestReferencesAndTheFirst() {
     String references =
         IntStream.range(0, 500).mapToObj("¶ <%d@a>"::formatted).collect(Collectors.joining());
     EmailHeaders headers =
@@ -106,7 +106,7 @@ class EmailHeadersTest extends EmailFiles {
           Auto-Submitted: no                      | false
           Precedence: list                        | false
           """)
-  void shouldRecognizeAutomaticEmail(String field, boolean isAutomatic) throws IOException {
+  void shouldRecognizeAutomaticEmail(String field, boolean isAutomatic) {
     assertThat(headers(field).isAutomatic()).isEqualTo(isAutomatic);
   }
 }

@@ -201,7 +201,7 @@ class EmailParserTest extends EmailFiles {
         random -> {
           ReceivedEmail email = parse(mutate(RICH, random).getBytes(ISO_8859_1));
 
-          assertThat(EmailContent.of(email, LIMIT).text()).isNotBlank();
+          assertThat(EmailContent.of(email, LIMIT).texts().getFirst()).isNotBlank();
           assertThat(email.headers().recipients()).isEmpty();
           for (EmailAttachment attachment : email.attachments()) {
             assertThat(attachment.name()).isNotBlank();
@@ -316,7 +316,8 @@ class EmailParserTest extends EmailFiles {
           input -> {
             ReceivedEmail email = parse(start + input);
             assertThat(email.headers().recipients()).hasSizeLessThanOrEqualTo(1_000);
-            assertThat(EmailContent.of(email, LIMIT).text().length()).isLessThanOrEqualTo(LIMIT);
+            assertThat(EmailContent.of(email, LIMIT).texts().getFirst().length())
+                .isLessThanOrEqualTo(LIMIT);
           });
     }
   }
