@@ -1,39 +1,23 @@
-import { once } from "node:events";
-import { cp, readFile, writeFile } from "node:fs/promises";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
-import { extname, join } from "node:path";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import type { Locator, Page } from "@playwright/test";
 import { type Account, account, apiFor, direct, sendMany, stored } from "../src/accounts.js";
-import { violationsInTheme } from "../src/axe.js";
-import {
-  composer,
-  countNow,
-  delivery,
-  message,
-  messages,
-  NEW_CONTEXT,
-  settled,
-  Visitor,
-} from "../src/browser.js";
-import { EXAMPLE, Marketplace } from "../src/marketplace.js";
+import { message, NEW_CONTEXT, settled, Visitor } from "../src/browser.js";
+import { HostApp } from "../src/host-app.js";
 import { API_KEY } from "../src/server.js";
+import { sharedServer } from "../src/shared-server.js";
 import { storedText } from "../src/stored-text.js";
 import { expect, test } from "../src/test.js";
 
-let shop: Marketplace;
+let host: HostApp;
 
 test.beforeAll(async () => {
-  test.setTimeout(600_000);
-  shop = await Marketplace.create();
-  await shop.start();
+  host = await HostApp.copy(join(import.meta.dirname, "../src/host-page"));
+  await host.install();
+  await host.run("npm", "run", "build");
+  await host.preview();
 });
-test.afterAll(() => shop?.close());
-
-async function say(page: Page, text: string): Promise<void> {
-  await composer(page).fill(text);
-  await composer(page).press("Enter");
-}
+test.afterAll(() => host?.close());
 
 async function screenshot(page: Page, name: string): Promise<void> {
   if (process.env["PICTURES"]) {
@@ -41,108 +25,8 @@ async function screenshot(page: Page, name: string): Promise<void> {
   }
 }
 
-test.describe("the marketplace example", () => {
-  const order = (page: Page, number: number) =>
-    page.getByRole("button", { name: `Order ${number}` });
-
-  async function visit(user: string): Promise<Visitor> {
-    const visitor = await Visitor.open(shop.url, NEW_CONTEXT);
-    await visitor.page.goto(`/${user}/`);
-    return visitor;
-  }
-
-  test("has at most 60 lines of React", async () => {
-    const files = ["main.jsx", "Marketplace.jsx"].map((name) =>
-      readFile(join(EXAMPLE, name), "utf8"),
-    );
-    expect((await Promise.all(files)).join("").split("\n").length).toBeLessThanOrEqual(60);
-  });
-
-  test("a buyer and a seller settle an order", async () => {
-    const [buyer, seller] = await Promise.all([visit("buyer"), visit("pottery")]);
-    await buyer.page.getByRole("heading", { name: "Buyer · 2 unread" }).waitFor();
-    await order(buyer.page, 4712).getByText("1 unread").waitFor();
-    await order(buyer.page, 4711).click();
-    await order(seller.page, 4711).click();
-    expect(await countNow(order(seller.page, 4712))).toBe(0);
-    await buyer.page.getByRole("heading", { name: "Buyer · 1 unread" }).waitFor();
-
-    await say(buyer.page, "Call me on 090-1234-5678");
-    await buyer.page.getByRole("alert").getByText("Please do not share phone numbers.").waitFor();
-
-    await message(buyer.page, "€42.00").getByRole("button", { name: "Accept offer" }).click();
-    await message(seller.page, "I accept the offer.").waitFor();
-    expect(await countNow(message(seller.page, "090"))).toBe(0);
-
-    const file = { name: "invoice.txt", mimeType: "text/plain", buffer: Buffer.from("42.00 EUR") };
-    await seller.page.locator("input[type=file]").first().setInputFiles(file);
-    await say(seller.page, "Thank you!");
-    const invoice = message(buyer.page, "Thank you!").getByRole("link", { name: /invoice/ });
-    await invoice.waitFor();
-    // Both are connected now, so the indicator cannot be missed.
-    await composer(buyer.page).pressSequentially("Thanks");
-    await seller.page.getByText("Buyer is typing").first().waitFor();
-
-    expect(await violationsInTheme(buyer.page, "marketplace", "light")).toEqual([]);
-    expect([...buyer.consoleErrors, ...seller.consoleErrors]).toEqual([]);
-    await screenshot(buyer.page, "marketplace");
-    await buyer.page.setViewportSize({ width: 360, height: 700 });
-    await screenshot(buyer.page, "marketplace-phone");
-
-    // A file must not replace the application's page.
-    const [tab] = await Promise.all([buyer.page.context().waitForEvent("page"), invoice.click()]);
-    await tab.getByText("42.00 EUR").waitFor();
-  });
-
-  test("messages arrive once after an outage of the token endpoint and a server crash", async () => {
-    const [buyer, seller] = await Promise.all([visit("buyer"), visit("records")]);
-    await Promise.all([buyer, seller].map(({ page }) => order(page, 4712).click()));
-    await say(buyer.page, "Before");
-    await message(seller.page, "Before").waitFor();
-    const { admin } = apiFor(shop.server.url, API_KEY);
-    const [{ userId = "" } = {}] = await admin.createUsers([{ externalId: "buyer" }]);
-
-    await shop.stopBackend();
-    const failed = buyer.page.waitForEvent("requestfailed", (it) =>
-      it.url().endsWith("/chat-token"),
-    );
-    await admin.endSignIn(userId); // The server closes the connection, as it does on expiry.
-    await failed;
-    await buyer.page.getByText("You are offline").waitFor();
-    await say(buyer.page, "During the outage");
-    await shop.startBackend();
-    await message(seller.page, "During the outage").waitFor();
-
-    await shop.server.kill();
-    await seller.page.getByText("You are offline").waitFor();
-    await say(seller.page, "During the crash");
-    await delivery(seller.page, "During the crash", "queued").waitFor({ state: "attached" });
-    await shop.restartServer();
-    await message(buyer.page, "During the crash").waitFor();
-
-    await expect
-      .poll(() => messages(buyer.page).locator("[data-prose]").allTextContents())
-      .toEqual(["Before", "During the outage", "During the crash"]);
-  });
-
-  test("a sign-out deletes the draft of its user, and not that of another tab's user", async () => {
-    const { page: buyer } = await visit("buyer");
-    const seller = await buyer.context().newPage();
-    await order(buyer, 4711).click();
-    await settled(composer(buyer)).fill("The buyer's draft");
-    await seller.goto("/pottery/");
-    await order(seller, 4711).click();
-    await settled(composer(seller)).fill("The seller's draft");
-
-    await seller.getByRole("button", { name: "Sign out" }).click();
-
-    await seller.getByText("Sign in to join").waitFor();
-    await expect.poll(() => storedText(seller.locator("body"))).not.toContain("seller's draft");
-    expect(await storedText(buyer.locator("body"))).toContain("buyer's draft");
-  });
-
-  test("the package renders on a server, and has types", async () => {
-    const source = `import { Conversation, KodamaProvider, RoomList, useRooms } from "@kodama/react";
+test("the package renders on a server, and has types", async () => {
+  const source = `import { Conversation, KodamaProvider, RoomList, useRooms } from "@kodama/react";
       import { createElement as h } from "react";
       import { renderToString } from "react-dom/server";
       const Names = () => useRooms().map((room) => room.name).join() || "none";
@@ -150,53 +34,26 @@ test.describe("the marketplace example", () => {
       const wrong = () => useRooms()[0].nothing;
       console.log(renderToString(h(KodamaProvider, { baseUrl: "", tokenUrl: "" },
         h(Names), h(RoomList, { onSelect: wrong }), h(Conversation))));`;
-    await writeFile(join(shop.folder, "render.mjs"), source);
-    const modules = join(import.meta.dirname, "../../node_modules");
-    for (const name of ["@types/react", "@types/react-dom", "csstype"]) {
-      await cp(join(modules, name), join(shop.folder, "node_modules", name), { recursive: true });
-    }
+  await writeFile(join(host.folder, "render.mjs"), source);
+  const modules = join(import.meta.dirname, "../../node_modules");
 
-    expect(await shop.run(process.execPath, "render.mjs")).toMatch(
-      /^none(<div class="kodama [^>]+><\/div>){2}$/m,
-    );
-    await shop.run(
-      join(modules, ".bin/tsc"),
-      "--noEmit",
-      "--strict",
-      "--checkJs",
-      "--module",
-      "nodenext",
-      "render.mjs",
-    );
-  });
+  expect(await host.run(process.execPath, "render.mjs")).toMatch(
+    /^none(<div class="kodama [^>]+><\/div>){2}$/m,
+  );
+  await host.run(
+    join(modules, ".bin/tsc"),
+    "--noEmit",
+    "--strict",
+    "--checkJs",
+    "--module",
+    "nodenext",
+    "render.mjs",
+  );
 });
 
-test.describe("in a page with styles and shortcuts of its own", () => {
-  const TYPES: Record<string, string> = {
-    ".html": "text/html",
-    ".js": "text/javascript",
-    ".css": "text/css",
-  };
-  const host = createServer(({ url = "" }, response) => {
-    const file = join(shop.folder, "dist/host", new URL(url, shop.url).pathname);
-    readFile(file).then(
-      (content) => response.writeHead(200, { "Content-Type": TYPES[extname(file)] }).end(content),
-      () => response.writeHead(404).end(),
-    );
-  });
-
-  test.beforeAll(async () => {
-    await cp(join(import.meta.dirname, "../src/host-page"), join(shop.folder, "host"), {
-      recursive: true,
-    });
-    await shop.run("npx", "vite", "build", "host", "--outDir", "../dist/host");
-    host.listen(0, "127.0.0.1");
-    await once(host, "listening");
-  });
-  test.afterAll(() => void host.close().closeAllConnections());
-
+test.describe("in a React 18 page with styles and shortcuts of its own", () => {
   async function openHost() {
-    const { url } = shop.server;
+    const { url } = sharedServer;
     const [ann, ken, mei] = await Promise.all([
       account(url, "Ann"),
       account(url, "Ken"),
@@ -207,8 +64,7 @@ test.describe("in a page with styles and shortcuts of its own", () => {
       direct(mei, ken),
     ]);
     await sendMany(url, ann, first, ["Hello"]);
-    const { port } = host.address() as AddressInfo;
-    const visitor = await Visitor.open(`http://127.0.0.1:${port}`, NEW_CONTEXT);
+    const visitor = await Visitor.open(host.url, NEW_CONTEXT);
     const { page } = visitor;
     await page.goto(
       `/index.html?${new URLSearchParams({ server: url, token: ken.token, first, second })}`,
@@ -297,7 +153,7 @@ test.describe("in a page with styles and shortcuts of its own", () => {
     await expect
       .poll(() => style(pane("First").locator("form button").first(), "text-transform"))
       .toBe("none");
-    await sendMany(shop.server.url, ann, first, ["```js\nconst shown = 1;\n```"]);
+    await sendMany(sharedServer.url, ann, first, ["```js\nconst shown = 1;\n```"]);
     await pane("First").locator("code span").getByText("const", { exact: true }).waitFor(); // by the package's worker
     await screenshot(page, "host-page");
 
@@ -365,12 +221,12 @@ test.describe("in a page with styles and shortcuts of its own", () => {
 
   test("401 at renewal empties every hook and the storage", async () => {
     const { page, pane, ken, mei, second } = await openHost();
-    await sendMany(shop.server.url, mei, second, ["One"]);
+    await sendMany(sharedServer.url, mei, second, ["One"]);
     await page.locator("output").getByText("online / 2 / 1 / Mei / One / Ken").waitFor();
     await pane("First").getByRole("textbox").fill("A secret");
 
     await page.evaluate("tokenStatus = 401");
-    await apiFor(shop.server.url, API_KEY).admin.endSignIn(ken.userId);
+    await apiFor(sharedServer.url, API_KEY).admin.endSignIn(ken.userId);
 
     await expect
       .poll(() => page.locator("output").textContent())
@@ -395,11 +251,11 @@ test.describe("in a page with styles and shortcuts of its own", () => {
   test("a room out of view stays unread, and hooks follow it without a request", async () => {
     const { visitor, page, pane, ken, mei, second } = await openHost();
     const summary = page.locator("output");
-    await sendMany(shop.server.url, mei, second, ["One"]);
+    await sendMany(sharedServer.url, mei, second, ["One"]);
     await summary.getByText("online / 2 / 1 / Mei / One").waitFor();
 
     const requestCount = visitor.requested.length;
-    await sendMany(shop.server.url, mei, second, ["Two"]);
+    await sendMany(sharedServer.url, mei, second, ["Two"]);
     await summary.getByText("online / 2 / 2 / Mei / Two").waitFor();
     expect(visitor.requested.slice(requestCount).filter((url) => url.includes(second))).toEqual([]);
 
@@ -408,7 +264,7 @@ test.describe("in a page with styles and shortcuts of its own", () => {
     await page.getByRole("button", { name: "Reply by hook" }).click();
     await expect.poll(() => stored(mei, second)).toHaveLength(3);
 
-    await sendMany(shop.server.url, mei, second, ["Three"]);
+    await sendMany(sharedServer.url, mei, second, ["Three"]);
     await summary.getByText("online / 2 / 1 / Mei / Three").waitFor();
     await pane("Second").scrollIntoViewIfNeeded();
     await summary.getByText("online / 2 / 0").waitFor();
