@@ -234,6 +234,22 @@ test.describe("in a React 18 page with styles and shortcuts of its own", () => {
     await expect.poll(() => storedText(page.locator("body"))).not.toContain("secret");
   });
 
+  test("a sign-out deletes the draft of its user, and not that of another tab's user", async () => {
+    const { visitor, page, pane, ann } = await openHost();
+    await settled(pane("First").getByRole("textbox")).fill("Ken's draft");
+    const address = new URL(page.url());
+    address.searchParams.set("token", ann.token);
+    const other = await visitor.tab(address.href);
+    const conversation = other.getByRole("region", { name: "First" });
+    await settled(conversation.getByRole("textbox")).fill("Ann's draft");
+
+    await other.getByRole("button", { name: "Sign out" }).click();
+
+    await conversation.getByText("Sign in to join").waitFor();
+    await expect.poll(() => storedText(other.locator("body"))).not.toContain("Ann's draft");
+    expect(await storedText(page.locator("body"))).toContain("Ken's draft");
+  });
+
   test("an unmount deletes a draft only after a sign-out", async () => {
     const { page, pane } = await openHost();
     const draft = () => settled(pane("First").getByRole("textbox"));

@@ -2,6 +2,7 @@
 import {
   Conversation,
   KodamaProvider,
+  signOut,
   useConnection,
   useRooms,
   useTimeline,
@@ -37,6 +38,9 @@ function Hooks() {
       </button>
       <button type="button" onClick={markRead}>
         Read by hook
+      </button>
+      <button type="button" onClick={() => signOut()}>
+        Sign out
       </button>
     </div>
   );
