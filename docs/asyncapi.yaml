@@ -1322,6 +1322,7 @@ components:
               topic: {type: string, minLength: 1, maxLength: 250, description: Absent if the room has no topic.}
               posts_from: {const: admins, description: "Present in an announcement room, where members can only react and reply in threads."}
               members_manage: {const: true, description: "Present if members can pin messages, set the topic and add colleagues."}
+              data: {$ref: "openapi.yaml#/components/schemas/ApplicationData", description: "Present only if the application's data changed. Empty if it was removed."}
           - type: object
             required: [type, room_id, change, user_id, role]
             properties:

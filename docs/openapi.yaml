@@ -129,6 +129,15 @@ info:
     Without `read`, forwarding returns 403, and responses contain no stored content. An edited or scheduled message has only its metadata
     and the text of the request, or `…` if the request has none. A room has no last message and no stored topic.
 
+    ## External IDs
+
+    Wherever a request takes the ID of a user or a room, it also takes `external:` followed by that user's or room's `external_id`, such
+    as `external:auth0|17`. In the `Kodama-User` header and in a comma-separated list, percent-encode the external ID. An unknown one
+    returns 404 in a path, and 422 elsewhere. Responses always have Kodama's IDs.
+
+    Administrators and API keys can use this form. A key that acts for a user needs the `manage` right for it, except in `Kodama-User`.
+    For other callers, it is a malformed ID.
+
     ## Room roles
 
     Direct rooms and groups are private: every request about one returns 404 to non-members. Channels are public: any user can get a
@@ -2201,12 +2210,12 @@ paths:
         - name: ids
           in: query
           description: 1 to 100 user IDs, separated by commas. Cannot be combined with `query`.
-          schema: {type: string, pattern: "^[1-9][0-9]{0,18}(,[1-9][0-9]{0,18}){0,99}$"}
+          schema: {$ref: "#/components/schemas/UserRefList"}
           example: "18236051738624,18236051738625"
         - name: room_id
           in: query
           description: Returns the members of this room first, for mention suggestions. Has no effect unless the caller is a member.
-          schema: {$ref: "#/components/schemas/Id"}
+          schema: {$ref: "#/components/schemas/RoomRef"}
         - name: limit
           in: query
           schema: {type: integer, minimum: 1, maximum: 100, default: 20}
@@ -3321,6 +3330,9 @@ paths:
         Omit `content` to remove the text from a message with attachments. Its `message_type` becomes `file`. For a message without
         attachments, this returns 422.
 
+        An API key with the `manage` right can replace `data` on behalf of any member, at any time. If its request omits `content`, the
+        text stays, and `edited_at` is not set. Other callers get 403 with the `reason` `managed`, unless they send the current `data`.
+
         In an announcement room, a member's edit adds no mention, except of single users in a thread reply.
 
         Changes to messages are limited to 100 per second per user, with a burst of 500. The server responds after the commit. If the
@@ -3335,6 +3347,8 @@ paths:
             examples:
               edit:
                 value: {content: 満開でした, rev: 0}
+              data:
+                value: {data: {booked: true}}
       responses:
         "200":
           description: The updated message.
@@ -4286,7 +4300,7 @@ paths:
         - name: room_id
           in: query
           description: Only threads of this room. The list is empty if the caller is not a member.
-          schema: {$ref: "#/components/schemas/Id"}
+          schema: {$ref: "#/components/schemas/RoomRef"}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
         - $ref: "#/components/parameters/Cursor"
       responses:
@@ -4529,7 +4543,7 @@ paths:
               description: A new version of the draft with the revision `rev`.
               required: [room_id, rev, content]
               properties:
-                room_id: {$ref: "#/components/schemas/Id"}
+                room_id: {$ref: "#/components/schemas/RoomRef"}
                 thread_seq: {type: [integer, "null"], format: int64, minimum: 1, description: The root message of the thread.}
                 rev: {type: integer, format: int64, minimum: 0, description: "The current revision, or 0 if there is no draft."}
                 content: {type: string}
@@ -6694,7 +6708,7 @@ paths:
         Returns the reports of the 20 newest messages that others sent to the user's rooms in the last three days, newest first. With
         `room_id` and `seq`, returns the report of that message. Reports never contain message content.
       parameters:
-        - {name: room_id, in: query, description: Only messages of this room., schema: {$ref: "#/components/schemas/Id"}}
+        - {name: room_id, in: query, description: Only messages of this room., schema: {$ref: "#/components/schemas/RoomRef"}}
         - {name: seq, in: query, description: Only this message. Requires `room_id`., schema: {$ref: "#/components/schemas/Seq"}}
       responses:
         "200":
@@ -7535,6 +7549,7 @@ paths:
       security: [{access_token: []}, {api_key: []}]
       parameters:
         - $ref: "#/components/parameters/Query"
+        - $ref: "#/components/parameters/ExternalIdLookup"
         - {name: role, in: query, description: The user's highest role., schema: {enum: [admin, user_manager, member, guest, bot]}}
         - {name: status, in: query, schema: {enum: [active, deactivated]}}
         - {name: two_factor, in: query, description: Whether the user has an authenticator app or a passkey., schema: {type: boolean}}
@@ -7831,6 +7846,7 @@ paths:
       security: [{access_token: []}, {api_key: []}]
       parameters:
         - $ref: "#/components/parameters/Query"
+        - $ref: "#/components/parameters/ExternalIdLookup"
         - name: state
           in: query
           description: Filters by state. `ownerless` returns rooms whose owner is missing, deactivated or a guest, except managed rooms.
@@ -7904,6 +7920,29 @@ paths:
   /admin/rooms/{room_id}:
     parameters:
       - $ref: "#/components/parameters/RoomId"
+    get:
+      operationId: getAdminRoom
+      x-permission: admin_read
+      tags: [administration]
+      summary: Get any group or channel
+      description: Returns 404 for a direct room.
+      security: [{access_token: []}, {api_key: []}]
+      responses:
+        "200":
+          description: The room.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/KeptRoom"}
+              examples:
+                managed:
+                  value: {room_id: "18236051738700", room_type: group, name: Order 4711, members_count: 2, created_at: "2026-05-01T12:00:00.123Z", files_count: 0, files_bytes: 0, managed: true, external_id: "4711", data: {state: waiting}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
     patch:
       operationId: changeKeptRoom
       x-permission: admin_manage
@@ -7915,7 +7954,8 @@ paths:
         A managed room cannot have an owner (422). `archived` works as in `PATCH /rooms/{room_id}`. Omitted
         fields are unchanged.
 
-        Members are notified of all changes except `data`. Each change is recorded in the audit log. Returns 404 for a direct room.
+        The changes apply together or not at all. Members are notified of them, and each is recorded in the audit log. Returns 404 for a
+        direct room.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -7925,6 +7965,8 @@ paths:
             examples:
               archived:
                 value: {archived: true}
+              conditional:
+                value: {expected_data: {state: waiting}, data: {state: open}}
       responses:
         "200":
           description: The updated room.
@@ -7935,6 +7977,11 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowedOrBanned"}
         "404": {$ref: "#/components/responses/NotFound"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409":
+          description: "`changed`, with the `reason` `data_changed`: the room's `data` differs from `expected_data`."
+          content:
+            application/problem+json:
+              schema: {$ref: "#/components/schemas/Problem"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
@@ -7996,7 +8043,7 @@ paths:
               type: object
               required: [room_ids]
               properties:
-                room_ids: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/Id"}}
+                room_ids: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/RoomRef"}}
             examples:
               one: {value: {room_ids: ["18236051738701"]}}
       responses:
@@ -8029,7 +8076,7 @@ paths:
           in: query
           required: true
           description: 1 to 100 user IDs, separated by commas.
-          schema: {type: string, pattern: "^[1-9][0-9]{0,18}(,[1-9][0-9]{0,18}){0,99}$"}
+          schema: {$ref: "#/components/schemas/UserRefList"}
           example: "1,2"
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 20}}
       responses:
@@ -9658,10 +9705,10 @@ paths:
         - name: user_id
           in: query
           description: Returns only entries in which this user is the actor, the target, or the issuer of the actor's token.
-          schema: {$ref: "#/components/schemas/Id"}
+          schema: {$ref: "#/components/schemas/UserRef"}
         - {name: action, in: query, schema: {type: string, example: settings_changed}}
         - {name: exclude, in: query, description: "Actions to leave out, separated by commas.", schema: {type: string, example: "signed_in,signed_out"}}
-        - {name: room_id, in: query, description: Returns only entries that affect this room., schema: {$ref: "#/components/schemas/Id"}}
+        - {name: room_id, in: query, description: Returns only entries that affect this room., schema: {$ref: "#/components/schemas/RoomRef"}}
         - {name: since, in: query, description: "The start of the time range, inclusive.", schema: {type: string, format: date-time}}
         - {name: until, in: query, description: "The end of the time range, exclusive.", schema: {type: string, format: date-time}}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
@@ -10510,7 +10557,7 @@ components:
         set `KODAMA_API_KEY` on the server.
 
         An API key does not belong to a user. It can call `/admin` operations and `/stats` directly. For all other operations, set the
-        `Kodama-User` header to the ID of the user to act for. Without the header, they return 403.
+        `Kodama-User` header to the ID of the user to act for, or to `external:` and the external ID. Without the header, they return 403.
 
         A key can be limited to a subset of the rights `read`, `write` and `manage`. Revocation takes effect on all servers within two
         seconds.
@@ -10519,7 +10566,7 @@ components:
       name: room_id
       in: path
       required: true
-      description: The room ID. A malformed ID is treated like a room that does not exist.
+      description: The room ID, or `external:` and its external ID. A malformed ID is treated like a room that does not exist.
       schema: {type: string, example: "18236051738700"}
     Preview:
       name: preview
@@ -10531,8 +10578,13 @@ components:
       name: user_id
       in: path
       required: true
-      description: The user ID. A malformed ID is treated like a user who does not exist.
+      description: The user ID, or `external:` and the user's external ID. A malformed ID is treated like a user who does not exist.
       schema: {type: string, example: "18236051738624"}
+    ExternalIdLookup:
+      name: external_id
+      in: query
+      description: Returns only the item with exactly this external ID, or none. Of the other parameters, only `limit` is allowed.
+      schema: {type: string, maxLength: 256, example: "4711"}
     DeviceId:
       name: device_id
       in: path
@@ -11114,9 +11166,10 @@ components:
         | `archived` | The room is archived. |
         | `announcement` | Only room admins can post in the room. |
         | `direct_room` | Direct rooms cannot be changed. |
-        | `managed` | Only the application's backend can change this room or account, or write this type of message. |
+        | `managed` | Only the application's backend can change this room or account, write this type of message, or change a message's `data`. |
         | `check_rejected` | The application's backend rejected the message. The error text is its reason. |
         | `check_unavailable` | The application's backend could not check the message. Retry. |
+        | `data_changed` | The room's `data` differs from `expected_data`. |
         | `blocked` | One user has blocked the other. |
         | `blocked_word` | The text contains a blocked word. |
         | `mention_limit` | The message mentions too many users. |
@@ -11224,6 +11277,17 @@ components:
       type: string
       pattern: ^[1-9][0-9]{0,18}$
       description: A 64-bit decimal number encoded as a string. IDs of the same type are ordered by creation time.
+    UserRef:
+      type: string
+      pattern: ^([1-9][0-9]{0,18}$|external:)
+      description: A user ID. A backend can also send `external:` and the user's external ID.
+    RoomRef:
+      type: string
+      pattern: ^([1-9][0-9]{0,18}$|external:)
+      description: A room ID. A backend can also send `external:` and the room's external ID.
+    UserRefList:
+      type: string
+      pattern: ^([1-9][0-9]{0,18}|external[^,]+)(,([1-9][0-9]{0,18}|external[^,]+)){0,99}$
     Seq:
       type: integer
       format: int64
@@ -11833,6 +11897,10 @@ components:
       properties:
         offline_storage: {type: boolean, description: "The team setting. If false, a client must delete the messages that it has stored on the device."}
         server_retention_days: {type: integer, minimum: 1, description: The retention period of rooms that have none of their own. Absent if it is unlimited.}
+        backend_message_types:
+          type: array
+          items: {type: string}
+          description: The message types that only the application's backend can send. Show them even if their author is blocked. Absent if there are none.
         permissions:
           type: array
           items: {type: string}
@@ -11965,7 +12033,7 @@ components:
           type: [array, "null"]
           description: The rooms that the invitee joins. The caller must be allowed to add members to them.
           maxItems: 100
-          items: {$ref: "#/components/schemas/Id"}
+          items: {$ref: "#/components/schemas/RoomRef"}
         expires_in:
           type: [integer, "null"]
           minimum: 1
@@ -12038,7 +12106,7 @@ components:
         room_ids:
           type: [array, "null"]
           maxItems: 100
-          items: {$ref: "#/components/schemas/Id"}
+          items: {$ref: "#/components/schemas/RoomRef"}
         expires_in:
           type: [integer, "null"]
           minimum: 1
@@ -12138,7 +12206,7 @@ components:
         member_ids:
           type: [array, "null"]
           description: The members besides the caller; exactly one for a direct room.
-          items: {$ref: "#/components/schemas/Id"}
+          items: {$ref: "#/components/schemas/UserRef"}
         unique:
           type: [boolean, "null"]
           description: |
@@ -12355,9 +12423,9 @@ components:
             required: [name, room_ids]
             properties:
               name: {type: string, minLength: 1}
-              room_ids: {type: array, items: {$ref: "#/components/schemas/Id"}}
+              room_ids: {type: array, items: {$ref: "#/components/schemas/RoomRef"}}
               collapsed: {type: [boolean, "null"], default: false}
-        favorites: {type: array, description: The IDs of the favorite rooms., items: {$ref: "#/components/schemas/Id"}}
+        favorites: {type: array, description: The IDs of the favorite rooms., items: {$ref: "#/components/schemas/RoomRef"}}
     Role:
       description: A member's role in a room, from least to most privileged.
       enum: [member, admin, owner]
@@ -12627,7 +12695,7 @@ components:
       required: [kind, assignee_ids]
       properties:
         kind: {$ref: "#/components/schemas/RequestKind"}
-        assignee_ids: {type: array, minItems: 1, maxItems: 50, description: Members of the room., items: {$ref: "#/components/schemas/Id"}}
+        assignee_ids: {type: array, minItems: 1, maxItems: 50, description: Members of the room., items: {$ref: "#/components/schemas/UserRef"}}
         needs_all:
           type: [boolean, "null"]
           description: Whether every assignee must finish a task. By default one is enough. An approval always needs every assignee.
@@ -12686,7 +12754,7 @@ components:
         the forwarded text, which mentions nobody. Forwarding fails with `busy` while the database is unavailable.
       required: [room_id, seq]
       properties:
-        room_id: {$ref: "#/components/schemas/Id"}
+        room_id: {$ref: "#/components/schemas/RoomRef"}
         seq: {$ref: "#/components/schemas/Seq"}
     Forwarded:
       type: object
@@ -12709,7 +12777,7 @@ components:
       required: [room_id, client_id]
       properties:
         <<: *messageRequest
-        room_id: {$ref: "#/components/schemas/Id"}
+        room_id: {$ref: "#/components/schemas/RoomRef"}
         send_at: {type: string, format: date-time, description: A future time within one year. Required unless `repeat` is present.}
         repeat: {$ref: "#/components/schemas/RepeatRule"}
     ScheduledMessage:
@@ -12792,6 +12860,9 @@ components:
         rev:
           description: The revision that the edit is based on.
           oneOf: [{$ref: "#/components/schemas/Seq"}, {type: "null"}]
+        data:
+          description: Replaces the application data. An empty object removes it. Only the backend can change it.
+          oneOf: [{$ref: "#/components/schemas/ApplicationData"}, {type: "null"}]
     MessageList:
       type: object
       required: [messages]
@@ -13058,7 +13129,7 @@ components:
             description: Read markers and mentions in one room. An absent part stays unchanged.
             required: [room_id]
             properties:
-              room_id: {$ref: "#/components/schemas/Id"}
+              room_id: {$ref: "#/components/schemas/RoomRef"}
               seq: {type: integer, format: int64, minimum: 0, description: The room's read marker.}
               threads: {type: array, items: {$ref: "#/components/schemas/ThreadMarker"}, description: The read markers of followed threads.}
               mentions: {type: array, items: {$ref: "#/components/schemas/Seq"}, description: The `seq` of each message that mentions the caller.}
@@ -13076,7 +13147,7 @@ components:
             type: object
             required: [room_id]
             properties:
-              room_id: {$ref: "#/components/schemas/Id"}
+              room_id: {$ref: "#/components/schemas/RoomRef"}
               seq: {type: integer, format: int64, minimum: 0, description: The room's read marker.}
               threads: {type: array, items: {$ref: "#/components/schemas/ThreadMarker"}}
               mentions: {type: array, items: {$ref: "#/components/schemas/Seq"}}
@@ -13343,7 +13414,7 @@ components:
       required: [user_id, content]
       properties:
         user_id:
-          $ref: "#/components/schemas/Id"
+          $ref: "#/components/schemas/UserRef"
           description: The recipient.
         content: {type: string, minLength: 1, description: Markdown of up to 32 KiB.}
         thread_seq:
@@ -13420,7 +13491,7 @@ components:
       properties:
         callback_id: {type: string}
         room_id:
-          $ref: "#/components/schemas/Id"
+          $ref: "#/components/schemas/RoomRef"
           description: The room of the message. For a global shortcut, the room that is open, which a menu in a modal can preselect.
         seq: {type: integer, format: int64, description: The message. Omit it for a global shortcut.}
         tab_id: {$ref: "#/components/schemas/InteractionTabId"}
@@ -13759,7 +13830,7 @@ components:
           oneOf: [{$ref: "#/components/schemas/DeviceId"}, {type: "null"}]
         cursors:
           type: object
-          propertyNames: {$ref: "#/components/schemas/Id"}
+          propertyNames: {$ref: "#/components/schemas/RoomRef"}
           additionalProperties: {$ref: "#/components/schemas/Seq"}
     PushKind:
       description: |
@@ -14190,7 +14261,7 @@ components:
         user_ids:
           type: array
           maxItems: 10000
-          items: {$ref: "#/components/schemas/Id"}
+          items: {$ref: "#/components/schemas/UserRef"}
         expires_in:
           type: [integer, "null"]
           minimum: 1
@@ -14267,7 +14338,7 @@ components:
       required: [action, user_ids]
       properties:
         action: {enum: [deactivate, reactivate, sign_out, set_role, delete]}
-        user_ids: {type: array, minItems: 1, maxItems: 100, items: {$ref: "#/components/schemas/Id"}}
+        user_ids: {type: array, minItems: 1, maxItems: 100, items: {$ref: "#/components/schemas/UserRef"}}
         role: {enum: [admin, user_manager, member, guest], description: Required for `set_role`. Other actions reject it.}
     UserActionResults:
       type: object
@@ -14378,10 +14449,15 @@ components:
       properties:
         owner_id:
           description: The new owner. Must be a member, unless the room has no members.
-          oneOf: [{$ref: "#/components/schemas/Id"}, {type: "null"}]
+          oneOf: [{$ref: "#/components/schemas/UserRef"}, {type: "null"}]
         archived: {type: [boolean, "null"]}
         data:
           description: Replaces the application data. An empty object removes it.
+          oneOf: [{$ref: "#/components/schemas/ApplicationData"}, {type: "null"}]
+        expected_data:
+          description: |
+            A precondition: the room changes only if its whole `data` equals this object, in any order of keys. An empty object
+            expects no data.
           oneOf: [{$ref: "#/components/schemas/ApplicationData"}, {type: "null"}]
     NewRooms:
       type: object
@@ -14411,7 +14487,7 @@ components:
               member_ids:
                 type: array
                 maxItems: 100000
-                items: {$ref: "#/components/schemas/Id"}
+                items: {$ref: "#/components/schemas/UserRef"}
     CreatedRooms:
       type: object
       required: [rooms]
@@ -14435,7 +14511,7 @@ components:
             type: object
             required: [room_id, name, data]
             properties:
-              room_id: {$ref: "#/components/schemas/Id"}
+              room_id: {$ref: "#/components/schemas/RoomRef"}
               name: {type: string, pattern: "^[a-z0-9][a-z0-9_.-]{0,63}$", description: The event name. `watchers` is reserved.}
               data: {description: "Any JSON value of at most 4 KiB. `null` is allowed only with `keep`, and removes the retained value."}
               keep:
@@ -14958,9 +15034,9 @@ components:
       required: [reason]
       properties:
         room_id:
-          oneOf: [{$ref: "#/components/schemas/Id"}, {type: "null"}]
+          oneOf: [{$ref: "#/components/schemas/RoomRef"}, {type: "null"}]
         user_id:
-          oneOf: [{$ref: "#/components/schemas/Id"}, {type: "null"}]
+          oneOf: [{$ref: "#/components/schemas/UserRef"}, {type: "null"}]
         reason: {type: string, minLength: 1, maxLength: 500}
     RetentionRule:
       type: object
@@ -14984,14 +15060,14 @@ components:
       properties:
         handle: {$ref: "#/components/schemas/Username"}
         name: {type: string, minLength: 1, maxLength: 256}
-        room_ids: {type: [array, "null"], maxItems: 1000, items: {$ref: "#/components/schemas/Id"}, description: The rooms to add the members to.}
+        room_ids: {type: [array, "null"], maxItems: 1000, items: {$ref: "#/components/schemas/RoomRef"}, description: The rooms to add the members to.}
     GroupUpdate:
       type: object
       properties:
         handle:
           oneOf: [{$ref: "#/components/schemas/Username"}, {type: "null"}]
         name: {type: [string, "null"], minLength: 1, maxLength: 256}
-        room_ids: {type: [array, "null"], maxItems: 1000, items: {$ref: "#/components/schemas/Id"}, description: Replaces the list of rooms.}
+        room_ids: {type: [array, "null"], maxItems: 1000, items: {$ref: "#/components/schemas/RoomRef"}, description: Replaces the list of rooms.}
     GroupPage:
       type: object
       required: [groups]

@@ -11,6 +11,7 @@ paths:
       security: [{access_token: []}, {api_key: []}]
       parameters:
         - $ref: "#/components/parameters/Query"
+        - $ref: "#/components/parameters/ExternalIdLookup"
         - name: state
           in: query
           description: Filters by state. `ownerless` returns rooms whose owner is missing, deactivated or a guest, except managed rooms.
@@ -84,6 +85,29 @@ paths:
   /admin/rooms/{room_id}:
     parameters:
       - $ref: "#/components/parameters/RoomId"
+    get:
+      operationId: getAdminRoom
+      x-permission: admin_read
+      tags: [administration]
+      summary: Get any group or channel
+      description: Returns 404 for a direct room.
+      security: [{access_token: []}, {api_key: []}]
+      responses:
+        "200":
+          description: The room.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/KeptRoom"}
+              examples:
+                managed:
+                  value: {room_id: "18236051738700", room_type: group, name: Order 4711, members_count: 2, created_at: "2026-05-01T12:00:00.123Z", files_count: 0, files_bytes: 0, managed: true, external_id: "4711", data: {state: waiting}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
     patch:
       operationId: changeKeptRoom
       x-permission: admin_manage
@@ -95,7 +119,8 @@ paths:
         A managed room cannot have an owner (422). `archived` works as in `PATCH /rooms/{room_id}`. Omitted
         fields are unchanged.
 
-        Members are notified of all changes except `data`. Each change is recorded in the audit log. Returns 404 for a direct room.
+        The changes apply together or not at all. Members are notified of them, and each is recorded in the audit log. Returns 404 for a
+        direct room.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -105,6 +130,8 @@ paths:
             examples:
               archived:
                 value: {archived: true}
+              conditional:
+                value: {expected_data: {state: waiting}, data: {state: open}}
       responses:
         "200":
           description: The updated room.
@@ -115,6 +142,11 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowedOrBanned"}
         "404": {$ref: "#/components/responses/NotFound"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409":
+          description: "`changed`, with the `reason` `data_changed`: the room's `data` differs from `expected_data`."
+          content:
+            application/problem+json:
+              schema: {$ref: "#/components/schemas/Problem"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
@@ -176,7 +208,7 @@ paths:
               type: object
               required: [room_ids]
               properties:
-                room_ids: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/Id"}}
+                room_ids: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/RoomRef"}}
             examples:
               one: {value: {room_ids: ["18236051738701"]}}
       responses:
@@ -209,7 +241,7 @@ paths:
           in: query
           required: true
           description: 1 to 100 user IDs, separated by commas.
-          schema: {type: string, pattern: "^[1-9][0-9]{0,18}(,[1-9][0-9]{0,18}){0,99}$"}
+          schema: {$ref: "#/components/schemas/UserRefList"}
           example: "1,2"
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 20}}
       responses:
@@ -336,10 +368,15 @@ components:
       properties:
         owner_id:
           description: The new owner. Must be a member, unless the room has no members.
-          oneOf: [{$ref: "#/components/schemas/Id"}, {type: "null"}]
+          oneOf: [{$ref: "#/components/schemas/UserRef"}, {type: "null"}]
         archived: {type: [boolean, "null"]}
         data:
           description: Replaces the application data. An empty object removes it.
+          oneOf: [{$ref: "#/components/schemas/ApplicationData"}, {type: "null"}]
+        expected_data:
+          description: |
+            A precondition: the room changes only if its whole `data` equals this object, in any order of keys. An empty object
+            expects no data.
           oneOf: [{$ref: "#/components/schemas/ApplicationData"}, {type: "null"}]
     NewRooms:
       type: object
@@ -369,7 +406,7 @@ components:
               member_ids:
                 type: array
                 maxItems: 100000
-                items: {$ref: "#/components/schemas/Id"}
+                items: {$ref: "#/components/schemas/UserRef"}
     CreatedRooms:
       type: object
       required: [rooms]

@@ -13,6 +13,7 @@ paths:
       security: [{access_token: []}, {api_key: []}]
       parameters:
         - $ref: "#/components/parameters/Query"
+        - $ref: "#/components/parameters/ExternalIdLookup"
         - {name: role, in: query, description: The user's highest role., schema: {enum: [admin, user_manager, member, guest, bot]}}
         - {name: status, in: query, schema: {enum: [active, deactivated]}}
         - {name: two_factor, in: query, description: Whether the user has an authenticator app or a passkey., schema: {type: boolean}}
@@ -371,7 +372,7 @@ components:
         user_ids:
           type: array
           maxItems: 10000
-          items: {$ref: "#/components/schemas/Id"}
+          items: {$ref: "#/components/schemas/UserRef"}
         expires_in:
           type: [integer, "null"]
           minimum: 1
@@ -448,7 +449,7 @@ components:
       required: [action, user_ids]
       properties:
         action: {enum: [deactivate, reactivate, sign_out, set_role, delete]}
-        user_ids: {type: array, minItems: 1, maxItems: 100, items: {$ref: "#/components/schemas/Id"}}
+        user_ids: {type: array, minItems: 1, maxItems: 100, items: {$ref: "#/components/schemas/UserRef"}}
         role: {enum: [admin, user_manager, member, guest], description: Required for `set_role`. Other actions reject it.}
     UserActionResults:
       type: object

@@ -13,10 +13,10 @@ paths:
         - name: user_id
           in: query
           description: Returns only entries in which this user is the actor, the target, or the issuer of the actor's token.
-          schema: {$ref: "#/components/schemas/Id"}
+          schema: {$ref: "#/components/schemas/UserRef"}
         - {name: action, in: query, schema: {type: string, example: settings_changed}}
         - {name: exclude, in: query, description: "Actions to leave out, separated by commas.", schema: {type: string, example: "signed_in,signed_out"}}
-        - {name: room_id, in: query, description: Returns only entries that affect this room., schema: {$ref: "#/components/schemas/Id"}}
+        - {name: room_id, in: query, description: Returns only entries that affect this room., schema: {$ref: "#/components/schemas/RoomRef"}}
         - {name: since, in: query, description: "The start of the time range, inclusive.", schema: {type: string, format: date-time}}
         - {name: until, in: query, description: "The end of the time range, exclusive.", schema: {type: string, format: date-time}}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}

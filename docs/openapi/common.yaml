@@ -4,7 +4,7 @@ components:
       name: room_id
       in: path
       required: true
-      description: The room ID. A malformed ID is treated like a room that does not exist.
+      description: The room ID, or `external:` and its external ID. A malformed ID is treated like a room that does not exist.
       schema: {type: string, example: "18236051738700"}
     Preview:
       name: preview
@@ -16,8 +16,13 @@ components:
       name: user_id
       in: path
       required: true
-      description: The user ID. A malformed ID is treated like a user who does not exist.
+      description: The user ID, or `external:` and the user's external ID. A malformed ID is treated like a user who does not exist.
       schema: {type: string, example: "18236051738624"}
+    ExternalIdLookup:
+      name: external_id
+      in: query
+      description: Returns only the item with exactly this external ID, or none. Of the other parameters, only `limit` is allowed.
+      schema: {type: string, maxLength: 256, example: "4711"}
     DeviceId:
       name: device_id
       in: path
@@ -262,9 +267,10 @@ components:
         | `archived` | The room is archived. |
         | `announcement` | Only room admins can post in the room. |
         | `direct_room` | Direct rooms cannot be changed. |
-        | `managed` | Only the application's backend can change this room or account, or write this type of message. |
+        | `managed` | Only the application's backend can change this room or account, write this type of message, or change a message's `data`. |
         | `check_rejected` | The application's backend rejected the message. The error text is its reason. |
         | `check_unavailable` | The application's backend could not check the message. Retry. |
+        | `data_changed` | The room's `data` differs from `expected_data`. |
         | `blocked` | One user has blocked the other. |
         | `blocked_word` | The text contains a blocked word. |
         | `mention_limit` | The message mentions too many users. |
@@ -372,6 +378,17 @@ components:
       type: string
       pattern: ^[1-9][0-9]{0,18}$
       description: A 64-bit decimal number encoded as a string. IDs of the same type are ordered by creation time.
+    UserRef:
+      type: string
+      pattern: ^([1-9][0-9]{0,18}$|external:)
+      description: A user ID. A backend can also send `external:` and the user's external ID.
+    RoomRef:
+      type: string
+      pattern: ^([1-9][0-9]{0,18}$|external:)
+      description: A room ID. A backend can also send `external:` and the room's external ID.
+    UserRefList:
+      type: string
+      pattern: ^([1-9][0-9]{0,18}|external[^,]+)(,([1-9][0-9]{0,18}|external[^,]+)){0,99}$
     Seq:
       type: integer
       format: int64

@@ -326,9 +326,9 @@ components:
       required: [reason]
       properties:
         room_id:
-          oneOf: [{$ref: "#/components/schemas/Id"}, {type: "null"}]
+          oneOf: [{$ref: "#/components/schemas/RoomRef"}, {type: "null"}]
         user_id:
-          oneOf: [{$ref: "#/components/schemas/Id"}, {type: "null"}]
+          oneOf: [{$ref: "#/components/schemas/UserRef"}, {type: "null"}]
         reason: {type: string, minLength: 1, maxLength: 500}
     RetentionRule:
       type: object

@@ -42,7 +42,7 @@ paths:
               description: A new version of the draft with the revision `rev`.
               required: [room_id, rev, content]
               properties:
-                room_id: {$ref: "#/components/schemas/Id"}
+                room_id: {$ref: "#/components/schemas/RoomRef"}
                 thread_seq: {type: [integer, "null"], format: int64, minimum: 1, description: The root message of the thread.}
                 rev: {type: integer, format: int64, minimum: 0, description: "The current revision, or 0 if there is no draft."}
                 content: {type: string}

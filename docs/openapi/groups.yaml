@@ -280,14 +280,14 @@ components:
       properties:
         handle: {$ref: "#/components/schemas/Username"}
         name: {type: string, minLength: 1, maxLength: 256}
-        room_ids: {type: [array, "null"], maxItems: 1000, items: {$ref: "#/components/schemas/Id"}, description: The rooms to add the members to.}
+        room_ids: {type: [array, "null"], maxItems: 1000, items: {$ref: "#/components/schemas/RoomRef"}, description: The rooms to add the members to.}
     GroupUpdate:
       type: object
       properties:
         handle:
           oneOf: [{$ref: "#/components/schemas/Username"}, {type: "null"}]
         name: {type: [string, "null"], minLength: 1, maxLength: 256}
-        room_ids: {type: [array, "null"], maxItems: 1000, items: {$ref: "#/components/schemas/Id"}, description: Replaces the list of rooms.}
+        room_ids: {type: [array, "null"], maxItems: 1000, items: {$ref: "#/components/schemas/RoomRef"}, description: Replaces the list of rooms.}
     GroupPage:
       type: object
       required: [groups]

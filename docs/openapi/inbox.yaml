@@ -132,7 +132,7 @@ components:
             description: Read markers and mentions in one room. An absent part stays unchanged.
             required: [room_id]
             properties:
-              room_id: {$ref: "#/components/schemas/Id"}
+              room_id: {$ref: "#/components/schemas/RoomRef"}
               seq: {type: integer, format: int64, minimum: 0, description: The room's read marker.}
               threads: {type: array, items: {$ref: "#/components/schemas/ThreadMarker"}, description: The read markers of followed threads.}
               mentions: {type: array, items: {$ref: "#/components/schemas/Seq"}, description: The `seq` of each message that mentions the caller.}
@@ -150,7 +150,7 @@ components:
             type: object
             required: [room_id]
             properties:
-              room_id: {$ref: "#/components/schemas/Id"}
+              room_id: {$ref: "#/components/schemas/RoomRef"}
               seq: {type: integer, format: int64, minimum: 0, description: The room's read marker.}
               threads: {type: array, items: {$ref: "#/components/schemas/ThreadMarker"}}
               mentions: {type: array, items: {$ref: "#/components/schemas/Seq"}}

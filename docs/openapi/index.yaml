@@ -128,6 +128,15 @@ info:
     Without `read`, forwarding returns 403, and responses contain no stored content. An edited or scheduled message has only its metadata
     and the text of the request, or `…` if the request has none. A room has no last message and no stored topic.
 
+    ## External IDs
+
+    Wherever a request takes the ID of a user or a room, it also takes `external:` followed by that user's or room's `external_id`, such
+    as `external:auth0|17`. In the `Kodama-User` header and in a comma-separated list, percent-encode the external ID. An unknown one
+    returns 404 in a path, and 422 elsewhere. Responses always have Kodama's IDs.
+
+    Administrators and API keys can use this form. A key that acts for a user needs the `manage` right for it, except in `Kodama-User`.
+    For other callers, it is a malformed ID.
+
     ## Room roles
 
     Direct rooms and groups are private: every request about one returns 404 to non-members. Channels are public: any user can get a
@@ -312,7 +321,7 @@ components:
         set `KODAMA_API_KEY` on the server.
 
         An API key does not belong to a user. It can call `/admin` operations and `/stats` directly. For all other operations, set the
-        `Kodama-User` header to the ID of the user to act for. Without the header, they return 403.
+        `Kodama-User` header to the ID of the user to act for, or to `external:` and the external ID. Without the header, they return 403.
 
         A key can be limited to a subset of the rights `read`, `write` and `manage`. Revocation takes effect on all servers within two
         seconds.

@@ -408,7 +408,7 @@ components:
       required: [user_id, content]
       properties:
         user_id:
-          $ref: "#/components/schemas/Id"
+          $ref: "#/components/schemas/UserRef"
           description: The recipient.
         content: {type: string, minLength: 1, description: Markdown of up to 32 KiB.}
         thread_seq:
@@ -485,7 +485,7 @@ components:
       properties:
         callback_id: {type: string}
         room_id:
-          $ref: "#/components/schemas/Id"
+          $ref: "#/components/schemas/RoomRef"
           description: The room of the message. For a global shortcut, the room that is open, which a menu in a modal can preselect.
         seq: {type: integer, format: int64, description: The message. Omit it for a global shortcut.}
         tab_id: {$ref: "#/components/schemas/InteractionTabId"}

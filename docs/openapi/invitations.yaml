@@ -220,7 +220,7 @@ components:
           type: [array, "null"]
           description: The rooms that the invitee joins. The caller must be allowed to add members to them.
           maxItems: 100
-          items: {$ref: "#/components/schemas/Id"}
+          items: {$ref: "#/components/schemas/RoomRef"}
         expires_in:
           type: [integer, "null"]
           minimum: 1
@@ -293,7 +293,7 @@ components:
         room_ids:
           type: [array, "null"]
           maxItems: 100
-          items: {$ref: "#/components/schemas/Id"}
+          items: {$ref: "#/components/schemas/RoomRef"}
         expires_in:
           type: [integer, "null"]
           minimum: 1

@@ -58,7 +58,7 @@ components:
             type: object
             required: [room_id, name, data]
             properties:
-              room_id: {$ref: "#/components/schemas/Id"}
+              room_id: {$ref: "#/components/schemas/RoomRef"}
               name: {type: string, pattern: "^[a-z0-9][a-z0-9_.-]{0,63}$", description: The event name. `watchers` is reserved.}
               data: {description: "Any JSON value of at most 4 KiB. `null` is allowed only with `keep`, and removes the retained value."}
               keep:

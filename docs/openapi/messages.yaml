@@ -212,6 +212,9 @@ paths:
         Omit `content` to remove the text from a message with attachments. Its `message_type` becomes `file`. For a message without
         attachments, this returns 422.
 
+        An API key with the `manage` right can replace `data` on behalf of any member, at any time. If its request omits `content`, the
+        text stays, and `edited_at` is not set. Other callers get 403 with the `reason` `managed`, unless they send the current `data`.
+
         In an announcement room, a member's edit adds no mention, except of single users in a thread reply.
 
         Changes to messages are limited to 100 per second per user, with a burst of 500. The server responds after the commit. If the
@@ -226,6 +229,8 @@ paths:
             examples:
               edit:
                 value: {content: 満開でした, rev: 0}
+              data:
+                value: {data: {booked: true}}
       responses:
         "200":
           description: The updated message.
@@ -521,7 +526,7 @@ components:
       required: [kind, assignee_ids]
       properties:
         kind: {$ref: "#/components/schemas/RequestKind"}
-        assignee_ids: {type: array, minItems: 1, maxItems: 50, description: Members of the room., items: {$ref: "#/components/schemas/Id"}}
+        assignee_ids: {type: array, minItems: 1, maxItems: 50, description: Members of the room., items: {$ref: "#/components/schemas/UserRef"}}
         needs_all:
           type: [boolean, "null"]
           description: Whether every assignee must finish a task. By default one is enough. An approval always needs every assignee.
@@ -580,7 +585,7 @@ components:
         the forwarded text, which mentions nobody. Forwarding fails with `busy` while the database is unavailable.
       required: [room_id, seq]
       properties:
-        room_id: {$ref: "#/components/schemas/Id"}
+        room_id: {$ref: "#/components/schemas/RoomRef"}
         seq: {$ref: "#/components/schemas/Seq"}
     Forwarded:
       type: object
@@ -603,7 +608,7 @@ components:
       required: [room_id, client_id]
       properties:
         <<: *messageRequest
-        room_id: {$ref: "#/components/schemas/Id"}
+        room_id: {$ref: "#/components/schemas/RoomRef"}
         send_at: {type: string, format: date-time, description: A future time within one year. Required unless `repeat` is present.}
         repeat: {$ref: "#/components/schemas/RepeatRule"}
     ScheduledMessage:
@@ -686,6 +691,9 @@ components:
         rev:
           description: The revision that the edit is based on.
           oneOf: [{$ref: "#/components/schemas/Seq"}, {type: "null"}]
+        data:
+          description: Replaces the application data. An empty object removes it. Only the backend can change it.
+          oneOf: [{$ref: "#/components/schemas/ApplicationData"}, {type: "null"}]
     MessageList:
       type: object
       required: [messages]

@@ -215,7 +215,7 @@ paths:
         Returns the reports of the 20 newest messages that others sent to the user's rooms in the last three days, newest first. With
         `room_id` and `seq`, returns the report of that message. Reports never contain message content.
       parameters:
-        - {name: room_id, in: query, description: Only messages of this room., schema: {$ref: "#/components/schemas/Id"}}
+        - {name: room_id, in: query, description: Only messages of this room., schema: {$ref: "#/components/schemas/RoomRef"}}
         - {name: seq, in: query, description: Only this message. Requires `room_id`., schema: {$ref: "#/components/schemas/Seq"}}
       responses:
         "200":

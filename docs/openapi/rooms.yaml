@@ -381,7 +381,7 @@ components:
         member_ids:
           type: [array, "null"]
           description: The members besides the caller; exactly one for a direct room.
-          items: {$ref: "#/components/schemas/Id"}
+          items: {$ref: "#/components/schemas/UserRef"}
         unique:
           type: [boolean, "null"]
           description: |

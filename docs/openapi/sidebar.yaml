@@ -77,6 +77,6 @@ components:
             required: [name, room_ids]
             properties:
               name: {type: string, minLength: 1}
-              room_ids: {type: array, items: {$ref: "#/components/schemas/Id"}}
+              room_ids: {type: array, items: {$ref: "#/components/schemas/RoomRef"}}
               collapsed: {type: [boolean, "null"], default: false}
-        favorites: {type: array, description: The IDs of the favorite rooms., items: {$ref: "#/components/schemas/Id"}}
+        favorites: {type: array, description: The IDs of the favorite rooms., items: {$ref: "#/components/schemas/RoomRef"}}

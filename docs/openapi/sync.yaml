@@ -138,5 +138,5 @@ components:
           oneOf: [{$ref: "#/components/schemas/DeviceId"}, {type: "null"}]
         cursors:
           type: object
-          propertyNames: {$ref: "#/components/schemas/Id"}
+          propertyNames: {$ref: "#/components/schemas/RoomRef"}
           additionalProperties: {$ref: "#/components/schemas/Seq"}

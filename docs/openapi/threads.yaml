@@ -102,7 +102,7 @@ paths:
         - name: room_id
           in: query
           description: Only threads of this room. The list is empty if the caller is not a member.
-          schema: {$ref: "#/components/schemas/Id"}
+          schema: {$ref: "#/components/schemas/RoomRef"}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
         - $ref: "#/components/parameters/Cursor"
       responses:

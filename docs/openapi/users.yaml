@@ -218,12 +218,12 @@ paths:
         - name: ids
           in: query
           description: 1 to 100 user IDs, separated by commas. Cannot be combined with `query`.
-          schema: {type: string, pattern: "^[1-9][0-9]{0,18}(,[1-9][0-9]{0,18}){0,99}$"}
+          schema: {$ref: "#/components/schemas/UserRefList"}
           example: "18236051738624,18236051738625"
         - name: room_id
           in: query
           description: Returns the members of this room first, for mention suggestions. Has no effect unless the caller is a member.
-          schema: {$ref: "#/components/schemas/Id"}
+          schema: {$ref: "#/components/schemas/RoomRef"}
         - name: limit
           in: query
           schema: {type: integer, minimum: 1, maximum: 100, default: 20}
@@ -458,6 +458,10 @@ components:
       properties:
         offline_storage: {type: boolean, description: "The team setting. If false, a client must delete the messages that it has stored on the device."}
         server_retention_days: {type: integer, minimum: 1, description: The retention period of rooms that have none of their own. Absent if it is unlimited.}
+        backend_message_types:
+          type: array
+          items: {type: string}
+          description: The message types that only the application's backend can send. Show them even if their author is blocked. Absent if there are none.
         permissions:
           type: array
           items: {type: string}

@@ -14,6 +14,7 @@ export { CallsApi } from "./api/calls/calls-api.js";
 export { AdminConfigApi } from "./api/config/admin-config-api.js";
 export { DraftsApi } from "./api/drafts/drafts-api.js";
 export { EmojiApi } from "./api/emoji/emoji-api.js";
+export { external } from "./api/external.js";
 export { AdminGroupsApi } from "./api/groups/admin-groups-api.js";
 export { GroupsApi } from "./api/groups/groups-api.js";
 export type * from "./api/groups/types.js";

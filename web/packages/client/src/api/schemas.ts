@@ -67,6 +67,11 @@ export interface AdminRoomChange {
   readonly archived?: boolean | undefined;
   /** Replaces the application data. An empty object removes it. */
   readonly data?: Readonly<Record<string, unknown>> | undefined;
+  /**
+   * A precondition: the room changes only if its whole `data` equals this object, in any order
+   * of keys. An empty object expects no data.
+   */
+  readonly expectedData?: Readonly<Record<string, unknown>> | undefined;
 }
 
 export interface AdminRoomPage {
@@ -869,6 +874,7 @@ export interface DraftPoll {
 
 /** A new version of the draft with the revision `rev`. */
 export interface DraftUpdate {
+  /** A room ID. A backend can also send `external:` and the room's external ID. */
   readonly roomId: string;
   /** The root message of the thread. */
   readonly threadSeq?: number | undefined;
@@ -2239,6 +2245,7 @@ export interface NewRoomAddress {
 }
 
 export interface NewScheduledMessage extends NewMessage {
+  /** A room ID. A backend can also send `external:` and the room's external ID. */
   readonly roomId: string;
   /** A future time within one year. Required unless `repeat` is present. */
   readonly sendAt?: string | undefined;
@@ -2631,6 +2638,7 @@ export interface ReadPositionList<Room = Omit<ReadPositions, "allThreads" | "all
 
 /** Read markers and mentions in one room. An absent part stays unchanged. */
 export interface ReadPositions {
+  /** A room ID. A backend can also send `external:` and the room's external ID. */
   readonly roomId: string;
   /** The room's read marker. */
   readonly seq?: number;
@@ -3118,6 +3126,11 @@ export interface Self extends User {
   /** The retention period of rooms that have none of their own. Absent if it is unlimited. */
   readonly serverRetentionDays?: number;
   /**
+   * The message types that only the application's backend can send. Show them even if their
+   * author is blocked. Absent if there are none.
+   */
+  readonly backendMessageTypes?: readonly string[];
+  /**
    * The caller's permissions: any of `create_channels`, `invite_members`, `invite_guests`,
    * `export_rooms`, `add_webhooks`, `connect_assistants` and `use_model`. An operation returns
    * 403 `not_allowed` without its permission.
@@ -3149,6 +3162,7 @@ export interface SendExtras {
    * fails with `busy` while the database is unavailable.
    */
   readonly forward?: {
+    /** A room ID. A backend can also send `external:` and the room's external ID. */
     readonly roomId: string;
     /**
      * A sequence number in a room's history: 1, 2, 3 and so on, without gaps. 0 is the position
@@ -3464,11 +3478,12 @@ export interface TranslationError {
    * | `archived` | The room is archived. |
    * | `announcement` | Only room admins can post in the room. |
    * | `direct_room` | Direct rooms cannot be changed. |
-   * | `managed` | Only the application's backend can change this room or account, or write this
-   * type of message. |
+   * | `managed` | Only the application's backend can change this room or account, write this
+   * type of message, or change a message's `data`. |
    * | `check_rejected` | The application's backend rejected the message. The error text is its
    * reason. |
    * | `check_unavailable` | The application's backend could not check the message. Retry. |
+   * | `data_changed` | The room's `data` differs from `expectedData`. |
    * | `blocked` | One user has blocked the other. |
    * | `blocked_word` | The text contains a blocked word. |
    * | `mention_limit` | The message mentions too many users. |

@@ -100,6 +100,8 @@ export interface RoomChange {
   readonly postsFrom?: PostsFrom;
   /** Present if members can pin messages, set the topic and add colleagues. */
   readonly membersManage?: true;
+  /** The application data, if it changed. Empty if it was removed. */
+  readonly data?: Readonly<Record<string, unknown>>;
   /** The user whose role changed; present together with `role`. */
   readonly userId?: string;
   readonly role?: Role;

@@ -107,7 +107,9 @@ export class HttpClient {
   #baseHeaders(token: string | undefined): Record<string, string> {
     return {
       ...(token !== undefined && { Authorization: `Bearer ${token}` }),
-      ...(this.#onBehalfOf !== undefined && { "Kodama-User": this.#onBehalfOf }),
+      ...(this.#onBehalfOf !== undefined && {
+        "Kodama-User": encodeURIComponent(this.#onBehalfOf),
+      }),
       ...(this.#strict && { Prefer: "handling=strict" }),
     };
   }

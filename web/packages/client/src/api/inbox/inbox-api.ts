@@ -15,9 +15,13 @@ export class InboxApi extends ApiBase {
     const query = {
       ranges:
         ranges
-          .map(({ roomId, threadSeq = 0, afterSeq }) => `${roomId}.${threadSeq}.${afterSeq}`)
+          .map(({ roomId, threadSeq = 0, afterSeq }) =>
+            encodeURIComponent(`${roomId}.${threadSeq}.${afterSeq}`),
+          )
           .join() || undefined,
-      messages: messages.map(({ roomId, seq }) => `${roomId}.${seq}`).join() || undefined,
+      messages:
+        messages.map(({ roomId, seq }) => encodeURIComponent(`${roomId}.${seq}`)).join() ||
+        undefined,
       limit,
     };
     return this.http.get(withQuery("/inbox/messages", query), options);

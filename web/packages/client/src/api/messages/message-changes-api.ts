@@ -38,6 +38,23 @@ export class MessageChangesApi extends ApiBase {
     return this.http.patch(actionPath(roomId, seq, "", options), { content, rev }, options);
   }
 
+  /**
+   * Replaces the application data of a message, for an API key with the `manage` right. The message
+   * counts as edited only if `content` changes too. `rev` is a precondition, as in `edit`.
+   */
+  replaceData(
+    roomId: string,
+    seq: number,
+    change: {
+      readonly data: Readonly<Record<string, unknown>>;
+      readonly content?: string | undefined;
+      readonly rev?: number | undefined;
+    },
+    options?: MessageCallOptions,
+  ): Promise<Message> {
+    return this.http.patch(actionPath(roomId, seq, "", options), change, options);
+  }
+
   /** Deletes a message for all users. */
   delete(roomId: string, seq: number, options?: MessageCallOptions): Promise<void> {
     return this.http.delete(actionPath(roomId, seq, "", options), options);

@@ -19,7 +19,12 @@ import type { AdminRoomRange } from "./types.js";
 export class AdminRoomsApi extends ApiBase {
   /** Lists rooms, optionally by a substring of the name. `limit` is 1 to 200, default 50. */
   list(range: AdminRoomRange = {}, options?: CallOptions): Promise<AdminRoomPage> {
-    return this.http.get(withQuery("/admin/rooms", { ...range }), options);
+    const { externalId, ...rest } = range;
+    return this.http.get(withQuery("/admin/rooms", { ...rest, external_id: externalId }), options);
+  }
+
+  get(roomId: string, options?: CallOptions): Promise<AdminRoom> {
+    return this.http.get(adminRoomPath(roomId), options);
   }
 
   /** Lists the active rooms that up to 100 users own. `limit` is 1 to 100, default 20. */
@@ -28,11 +33,17 @@ export class AdminRoomsApi extends ApiBase {
     limit?: number,
     options?: CallOptions,
   ): Promise<readonly OwnedRoom[]> {
-    const path = withQuery("/admin/owned-rooms", { user_ids: userIds.join(","), limit });
+    const path = withQuery("/admin/owned-rooms", {
+      user_ids: userIds.map(encodeURIComponent).join(),
+      limit,
+    });
     return this.http.list(path, "rooms", options);
   }
 
-  /** Changes the owner or the application data of a room, archives it or unarchives it. */
+  /**
+   * Changes the owner or the application data of a room, archives it or unarchives it. If the data
+   * differs from `expectedData`, changes nothing and rejects with the reason `data_changed`.
+   */
   change(roomId: string, change: AdminRoomChange, options?: CallOptions): Promise<AdminRoom> {
     return this.http.patch(adminRoomPath(roomId), toWire(change), options);
   }

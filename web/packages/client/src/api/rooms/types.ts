@@ -14,6 +14,8 @@ export interface EventRange {
 /** Filters for the room list; by default all rooms. `ownerless` includes deactivated owners. */
 export interface AdminRoomRange extends PageRange {
   readonly query?: string | undefined;
+  /** Finds exactly this external ID. Cannot be combined with other filters. */
+  readonly externalId?: string | undefined;
   readonly state?: "live" | "archived" | "ownerless" | undefined;
   /** `largest` sorts by storage usage, descending. Default: `newest`. */
   readonly sort?: "newest" | "largest" | undefined;

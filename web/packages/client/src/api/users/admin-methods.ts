@@ -64,9 +64,10 @@ export abstract class AdminUserMethods extends ApiBase {
    * 50.
    */
   people(range: PageRange & UserSearch = {}, options?: CallOptions): Promise<UserAccountPage> {
-    const { twoFactor, activeSince, inactiveSince, ...rest } = range;
+    const { externalId, twoFactor, activeSince, inactiveSince, ...rest } = range;
     const query = {
       ...rest,
+      external_id: externalId,
       two_factor: twoFactor?.toString(),
       active_since: activeSince,
       inactive_since: inactiveSince,

@@ -79,7 +79,11 @@ export abstract class UserMethods extends ApiBase {
 
   /** Returns the users with these 1 to 100 IDs, in no particular order. Omits unknown IDs. */
   users(userIds: readonly string[], options?: CallOptions): Promise<readonly User[]> {
-    return this.http.list(withQuery("/users", { ids: userIds.join(",") }), "users", options);
+    return this.http.list(
+      withQuery("/users", { ids: userIds.map(encodeURIComponent).join() }),
+      "users",
+      options,
+    );
   }
 
   user(userId: string, options?: CallOptions): Promise<User> {

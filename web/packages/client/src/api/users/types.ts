@@ -16,6 +16,8 @@ export type CreatedUser = Pick<UserAccount, "userId" | "username" | "guest" | "e
 export interface UserSearch {
   /** Any part of a name or email address. */
   readonly query?: string | undefined;
+  /** Finds exactly this external ID. Cannot be combined with other filters. */
+  readonly externalId?: string | undefined;
   readonly role?: AccountRole | "bot" | undefined;
   readonly status?: "active" | "deactivated" | undefined;
   readonly twoFactor?: boolean | undefined;

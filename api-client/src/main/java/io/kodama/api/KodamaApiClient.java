@@ -80,7 +80,10 @@ public final class KodamaApiClient {
     return new KodamaApiClient(server, http, timeout, token, null);
   }
 
-  /** Returns a client that uses its API key on behalf of a user. */
+  /**
+   * Returns a client that uses its API key on behalf of a user: an ID, or {@code external:} and an
+   * external ID.
+   */
   public KodamaApiClient inNameOf(String userId) {
     return new KodamaApiClient(server, http, timeout, token, userId);
   }
@@ -135,7 +138,7 @@ public final class KodamaApiClient {
     // Without it, a 0.5.0 server ignores an unusable value.
     request.setHeader("Prefer", "handling=strict");
     if (userId != null) {
-      request.setHeader("Kodama-User", userId);
+      request.setHeader("Kodama-User", ApiClient.urlEncode(userId));
     }
     if (token != null) {
       request.setHeader("Authorization", "Bearer " + token.get());

@@ -6,8 +6,14 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.kodama.api.KodamaApiClient;
 import io.kodama.api.base.ApiException;
+import io.kodama.api.model.KeptRoomChange;
+import io.kodama.api.model.MessageEdit;
 import io.kodama.api.model.MessageRequest;
 import io.kodama.api.model.ModelFile;
+import io.kodama.api.model.NewRooms;
+import io.kodama.api.model.NewRoomsRoomsInner;
+import io.kodama.api.model.NewUsers;
+import io.kodama.api.model.NewUsersUsersInner;
 import io.kodama.api.model.Problem;
 import io.kodama.api.model.Room;
 import io.kodama.api.model.RoomChange;
@@ -15,6 +21,7 @@ import io.kodama.api.model.RoomRequest;
 import io.kodama.api.model.RoomType;
 import io.kodama.api.model.SelfChange;
 import io.kodama.api.model.Status;
+import io.kodama.api.operations.AdministrationApi;
 import io.kodama.api.operations.FilesApi;
 import io.kodama.api.operations.MessagesApi;
 import io.kodama.api.operations.OperationApi;
@@ -113,6 +120,29 @@ class KodamaApiClientIT {
     assertThat(room.getUnreadMentions()).isEqualTo(1);
     assertThat(room.getLastMessage().getContent()).isEqualTo("Hi @ken");
     assertThat(room.getCreatedAt()).isBeforeOrEqualTo(room.getLastMessage().getTimestamp());
+  }
+
+  @Test
+  void shouldNameUsersAndRoomsByExternalIds() throws ApiException {
+    String id = "患者/7 +%";
+    String ref = "external:" + id;
+    AdministrationApi admin = anonymous.as(KEY).api(AdministrationApi::new);
+    admin.createUsers(
+        new NewUsers().addUsersItem(new NewUsersUsersInner().externalId(id).managed(true)));
+    NewRoomsRoomsInner room =
+        new NewRoomsRoomsInner().roomType(RoomType.GROUP).managed(true).name("Ticket");
+    admin.createRooms(new NewRooms().addRoomsItem(room.externalId(id).addMemberIdsItem(ref)));
+    KodamaApiClient patient = anonymous.as(KEY).inNameOf(ref);
+    MessagesApi messages = patient.api(MessagesApi::new);
+    Map<String, Object> booked = Map.of("booked", true);
+
+    admin.changeKeptRoom(ref, new KeptRoomChange().expectedData(Map.of()).data(booked));
+    messages.sendMessage(ref, new MessageRequest().clientId(UUID.randomUUID()).content("Monday"));
+    assertThat(awaitFirstMessage(patient, ref).getData()).isEqualTo(booked);
+    messages.editMessage(ref, 1L, new MessageEdit().data(booked), null);
+
+    assertThat(messages.editMessage(ref, 1L, new MessageEdit().content("Tuesday"), null).getData())
+        .isEqualTo(booked);
   }
 
   @Test

@@ -20,7 +20,7 @@ final class RoomPolicyRule {
   private static final Pattern WRITES =
       Pattern.compile(
           "IngestLog\\.append|MessageChangeStore\\.apply|RoomStore\\.(create.*|getOrCreateDirect|(put|add|remove)Member|rename|delete)"
-              + "|RoomAdminService\\.(rename|set.*|delete|transferOwnership)|MembershipService\\.(put|add|remove|changeRole|setDirect)|(Typing|Ephemeral)\\.<init>");
+              + "|RoomAdminService\\.(rename|set.*|update|delete|transferOwnership)|MembershipService\\.(put|add|remove|changeRole|setDirect)|(Typing|Ephemeral)\\.<init>");
 
   private static final Map<String, String> UNCHECKED_WRITERS =
       SharedRows.UNCHECKED_ROOM_WRITERS.map();

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
@@ -227,7 +228,8 @@ final class HttpTransport {
     // Without it, a 0.5.0 server ignores an unusable value.
     builder.header("Prefer", "handling=strict");
     if (onBehalfOf != null) {
-      builder.header("Kodama-User", onBehalfOf);
+      builder.header(
+          "Kodama-User", URLEncoder.encode(onBehalfOf, StandardCharsets.UTF_8).replace("+", "%20"));
     }
     return token == null ? builder : builder.header("Authorization", "Bearer " + token.get());
   }

@@ -3,13 +3,16 @@ package io.kodama.core.api;
 import static io.kodama.core.rest.Permission.READ;
 import static io.kodama.core.rest.Permission.WRITE;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.Exemption;
+import io.kodama.core.protocol.ApplicationData;
 import io.kodama.core.protocol.MessagePageLimit;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Caller;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
@@ -22,6 +25,10 @@ import io.kodama.core.store.Viewer;
 import io.kodama.model.Message;
 import io.kodama.model.MessageText;
 import io.kodama.model.RoomId;
+import io.kodama.platform.http.ErrorReason;
+import io.kodama.platform.version.ClusterVersions;
+import io.kodama.platform.version.GatedFeature;
+import io.kodama.platform.version.Release;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +38,19 @@ public record MessageChangeRoutes(
     MessageChangeStore store,
     MessageStore messages,
     MessageChangeService changes,
-    RoomAccess access)
+    RoomAccess access,
+    ClusterVersions versions)
     implements Routes {
 
   /** The path of a single message. */
   public static final String MESSAGE_PATH = "/rooms/:room_id/messages/:seq";
+
+  public static final GatedFeature REPLACE_DATA =
+      new GatedFeature(
+          "message_data",
+          Release.V0_6_0,
+          "Replacing the data of a message",
+          "It ignores data in an edit.");
 
   @Override
   public List<Endpoint> endpoints() {
@@ -47,7 +62,8 @@ public record MessageChangeRoutes(
         Endpoint.of("GET", "/rooms/:room_id/changes", READ, this::listChanges));
   }
 
-  public record EditMessageRequest(@Nullable String content, @Nullable Long rev) {}
+  public record EditMessageRequest(
+      @Nullable String content, @Nullable Long rev, @Nullable JsonNode data) {}
 
   record ChangesResponse(List<Message> messages, long rev, boolean hasMore) {}
 
@@ -55,10 +71,18 @@ public record MessageChangeRoutes(
     EditMessageRequest body = request.body(EditMessageRequest.class);
     String content = validateContent(Objects.requireNonNullElse(body.content(), ""));
     Long rev = body.rev() == null ? null : RequestFields.seq(body.rev(), "rev");
+    JsonNode data = RequestFields.data(body.data());
     Viewer viewer = request.viewer();
+    Membership member = requireMembership(request);
+    Change change = new Change.Edit(content, rev);
+    if (data != null) {
+      requireDataAllowed(request, data);
+      if (request.caller().isBackend()) {
+        change = new Change.ReplaceData(ApplicationData.toStored(data), body.content(), rev);
+      }
+    }
     try {
-      Message message =
-          changes.submit(requireMembership(request), request, new Change.Edit(content, rev));
+      Message message = changes.submit(member, request, change);
       return changes.toResponse(request, message, content);
     } catch (ApiException problem) {
       Message current = problem.conflictingMessage();
@@ -69,13 +93,30 @@ public record MessageChangeRoutes(
     }
   }
 
+  /** Only the backend changes the data. Any caller who may read it can send it back unchanged. */
+  private void requireDataAllowed(ApiRequest request, JsonNode data) {
+    Caller caller = request.caller();
+    if ((caller.isBackend() && versions.allows(REPLACE_DATA))
+        || (caller.mayRead() && ApplicationData.isSame(data, find(request).extras().data()))) {
+      return;
+    }
+    if (!caller.isBackend()) {
+      throw ApiException.notAllowed(
+              "Only an API key with the manage right can change the data of a message. Omit data.")
+          .withReason(ErrorReason.MANAGED);
+    }
+    versions.require(REPLACE_DATA);
+  }
+
   private ApiResponse read(ApiRequest request) {
-    RoomId room = requireMembership(request).room().roomId();
-    Message message =
-        messages
-            .find(room, request.seqInPath())
-            .orElseThrow(() -> ApiException.notFound("message"));
-    return changes.toResponse(request, message);
+    requireMembership(request);
+    return changes.toResponse(request, find(request));
+  }
+
+  private Message find(ApiRequest request) {
+    return messages
+        .find(request.roomInPath(), request.seqInPath())
+        .orElseThrow(() -> ApiException.notFound("message"));
   }
 
   /**

@@ -183,6 +183,7 @@ public final class MessageChangeService {
   private static RoomAction toAction(Change change, boolean promotes) {
     return switch (change) {
       case Change.Edit edit -> new RoomAction.Edit(edit.content(), List.of(), null);
+      case Change.ReplaceData replace -> new RoomAction.Edit(replace.content(), List.of(), null);
       case Change.BotUpdate(var content, var buttons, var source, _) ->
           new RoomAction.Edit(content, buttons, source);
       case Change.FinishStream(var content, var buttons, var source, _, _) ->
@@ -224,7 +225,9 @@ public final class MessageChangeService {
   /** Returns the creation time of the oldest message that the change may apply to. */
   private Instant notBefore(Change change, Instant now) {
     Duration window =
-        change instanceof Change.Edit ? teamSettings.current().editWindow() : Duration.ZERO;
+        change instanceof Change.Edit || change instanceof Change.ReplaceData
+            ? teamSettings.current().editWindow()
+            : Duration.ZERO;
     return window.isZero() ? Instant.EPOCH : now.minus(window);
   }
 

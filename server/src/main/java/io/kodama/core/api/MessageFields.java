@@ -12,8 +12,11 @@ import java.util.Set;
 /** The read-only fields of a message. */
 public final class MessageFields {
   /** The fields that only the request that sends a message can set. */
-  public static final String SEND_OPTIONS =
-      "room_id client_id message_type quote_seq thread_seq in_room quiet buttons confirm forward file_ids data";
+  private static final String FIXED_OPTIONS =
+      "room_id client_id message_type quote_seq thread_seq in_room quiet buttons confirm forward file_ids";
+
+  /** The fields that the author of a message cannot change. */
+  public static final String SEND_OPTIONS = FIXED_OPTIONS + " data";
 
   /** A message that has never changed, and so has no {@code rev}, lacks these fields. */
   private static final Set<String> SET_BY_CHANGE = Set.of("edited_at", "pinned_at", "reactions");
@@ -22,7 +25,7 @@ public final class MessageFields {
 
   /** Returns the fields that an edit does not write. */
   static ReadOnlyFields inEdit() {
-    return ReadOnlyFields.inUpdate("seq message_id user_id timestamp " + SEND_OPTIONS)
+    return ReadOnlyFields.inUpdate("seq message_id user_id timestamp " + FIXED_OPTIONS)
         .changing(
             "poll mentions group_mentions files confirmations request note forwarded links call blocks streaming interrupted edited_at pinned_at reactions replies",
             MessageFields::mayBeStale)

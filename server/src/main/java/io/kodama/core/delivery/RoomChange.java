@@ -5,6 +5,7 @@ import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A committed change to a room or its members. */
 public sealed interface RoomChange {
@@ -23,8 +24,16 @@ public sealed interface RoomChange {
 
   record RoleChanged(RoomId roomId, UserId userId, Role role) implements RoomChange {}
 
-  /** The room's attributes, such as its name, changed. */
-  record Updated(Room room) implements RoomChange {
+  /**
+   * The room's attributes, such as its name, changed.
+   *
+   * @param data the application's JSON object if it changed, otherwise null
+   */
+  record Updated(Room room, @Nullable String data) implements RoomChange {
+    public Updated(Room room) {
+      this(room, null);
+    }
+
     @Override
     public RoomId roomId() {
       return room.roomId();

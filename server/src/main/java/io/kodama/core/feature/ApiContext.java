@@ -27,6 +27,7 @@ import io.kodama.core.rest.Routes;
 import io.kodama.core.room.DeviceCursorStore;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore;
+import io.kodama.core.user.ExternalIdStore;
 import io.kodama.model.UserId;
 import io.kodama.platform.runtime.StartupException;
 import java.util.List;
@@ -86,7 +87,8 @@ public record ApiContext(
     RoomStore rooms = stores.rooms();
     ApiKeyService apiKeys = core.activateApiKeys();
     RequestAuthenticator authentication =
-        new RequestAuthenticator(core.accessTokens(), apiKeys, stores.users());
+        new RequestAuthenticator(
+            core.accessTokens(), apiKeys, stores.users(), new ExternalIdStore(core.database()));
     ApiRateLimits limits =
         new ApiRateLimits(
             core.adapters().limiter(), settings.login(), settings.rooms(), settings.messages());
@@ -134,7 +136,13 @@ public record ApiContext(
   private void addMessagingRoutes(CoreServices core) throws StartupException {
     CoreStores stores = core.stores();
     add(new MessageRoutes(messageSubmitter, stores.profiles()));
-    add(new MessageChangeRoutes(stores.changes(), stores.messages(), messageChanges, access));
+    add(
+        new MessageChangeRoutes(
+            stores.changes(),
+            stores.messages(),
+            messageChanges,
+            access,
+            core.database().versions()));
     add(new HistoryRoutes(stores, access, api.parts(), status, core.metrics()));
     add(new SyncRoutes(new DeviceCursorStore(stores.database())));
     add(

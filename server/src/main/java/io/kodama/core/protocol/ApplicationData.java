@@ -2,8 +2,10 @@ package io.kodama.core.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.model.MessageText;
+import io.kodama.platform.runtime.Json;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the {@code data} field, a JSON object that the server stores but never interprets. */
@@ -14,11 +16,13 @@ public final class ApplicationData {
   /** Leaves room for the levels of a response within the limits of JSON parsers. */
   private static final int MAX_DEPTH = 16;
 
-  public static final String REQUIREMENT =
-      "data must be a JSON object of at most %d bytes and %d levels, without NUL characters, lone surrogates or infinite numbers"
-          .formatted(MAX_BYTES, MAX_DEPTH);
-
   private ApplicationData() {}
+
+  /** Returns the error message for a field with invalid data. */
+  public static String requirement(String field) {
+    return "%s must be a JSON object of at most %d bytes and %d levels, without NUL characters, lone surrogates or infinite numbers"
+        .formatted(field, MAX_BYTES, MAX_DEPTH);
+  }
 
   public static boolean isValid(JsonNode data) {
     return data.isObject()
@@ -29,6 +33,26 @@ public final class ApplicationData {
   /** Returns the stored form of valid data, which is null for an empty object. */
   public static @Nullable String toStored(JsonNode data) {
     return data.isEmpty() ? null : data.toString();
+  }
+
+  /**
+   * Compares valid data with stored data. The order of keys and the form of numbers are ignored.
+   */
+  public static boolean isSame(JsonNode data, @Nullable String stored) {
+    try {
+      return stored == null
+          ? data.isEmpty()
+          : data.equals(ApplicationData::compareScalars, Json.JSON.readTree(stored));
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("stored data is not JSON", e);
+    }
+  }
+
+  private static int compareScalars(JsonNode one, JsonNode other) {
+    if (one.isNumber() && other.isNumber()) {
+      return one.decimalValue().compareTo(other.decimalValue());
+    }
+    return one.equals(other) ? 0 : 1;
   }
 
   private static boolean isStorable(JsonNode value, int levels) {

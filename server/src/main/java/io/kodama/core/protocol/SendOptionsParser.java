@@ -100,7 +100,7 @@ public final class SendOptionsParser {
       return MessageExtras.NONE;
     }
     if (!ApplicationData.isValid(data)) {
-      throw new InvalidFieldException(ApplicationData.REQUIREMENT);
+      throw new InvalidFieldException(ApplicationData.requirement("data"));
     }
     return MessageExtras.NONE.withData(ApplicationData.toStored(data));
   }

@@ -328,8 +328,20 @@ public final class ServerFrames {
     return roomChange(room.roomId(), "added", json -> writeRoom(json, room));
   }
 
-  public static byte[] roomUpdated(Room room) {
-    return roomChange(room.roomId(), "updated", json -> writeRoom(json, room));
+  /**
+   * @param data the application's JSON object if it changed, otherwise null
+   */
+  public static byte[] roomUpdated(Room room, @Nullable String data) {
+    return roomChange(
+        room.roomId(),
+        "updated",
+        json -> {
+          writeRoom(json, room);
+          if (data != null) {
+            json.writeFieldName("data");
+            json.writeRawValue(data);
+          }
+        });
   }
 
   public static byte[] roleChanged(RoomId room, UserId user, Role role) {

@@ -14,6 +14,7 @@ import io.vertx.core.buffer.Buffer;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +111,13 @@ public record ApiRequest(
 
   /** Returns the same caller's request with another query. */
   ApiRequest withQuery(Map<String, String> other) {
-    return new ApiRequest(caller, address, client, server, path, other, body, headers, stream);
+    return withInput(path, other, body);
+  }
+
+  /** Returns the same caller's request with other parameters and another body. */
+  ApiRequest withInput(Map<String, String> newPath, Map<String, String> newQuery, Buffer newBody) {
+    return new ApiRequest(
+        caller, address, client, server, newPath, newQuery, newBody, headers, stream);
   }
 
   /** Returns whether the caller sent {@code Prefer: handling=strict} (RFC 7240, section 4.4). */
@@ -184,6 +191,15 @@ public record ApiRequest(
     if (value != null
         && (value.codePointCount(0, value.length()) > maximum || !ApiJson.isText(value))) {
       throw ApiException.invalid(name + " must be text of at most " + maximum + " characters");
+    }
+    return value;
+  }
+
+  /** Returns a query parameter that selects one item of a list, and so excludes other filters. */
+  public @Nullable String queryLookup(String name) {
+    String value = queryText(name);
+    if (value != null && !Set.of(name, "limit").containsAll(query.keySet())) {
+      throw ApiException.invalid(name + " cannot be combined with other parameters than limit");
     }
     return value;
   }

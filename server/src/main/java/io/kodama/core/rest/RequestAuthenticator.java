@@ -8,6 +8,7 @@ import io.kodama.core.store.AccountStatus;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.Credential.Holder;
 import io.kodama.core.store.Right;
+import io.kodama.core.user.ExternalIdStore;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.UserId;
@@ -20,7 +21,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Authenticates callers and checks their permissions. Thread-safe; may block on the database. */
-public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, UserStore users) {
+public record RequestAuthenticator(
+    AccessTokens tokens, ApiKeyService apiKeys, UserStore users, ExternalIdStore externalIds) {
 
   /** The header that identifies the user on whose behalf an application acts. */
   private static final String ON_BEHALF_OF_HEADER = "Kodama-User";
@@ -69,6 +71,10 @@ public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, U
         request -> requireManageable(request.caller(), List.of(request.userInPath())));
   }
 
+  ExternalIdResolver resolver() {
+    return new ExternalIdResolver(externalIds);
+  }
+
   /** Whether the credential in a signed link is still valid and may read. */
   public boolean mayRead(Credential link) {
     Holder owner = link.owner();
@@ -109,7 +115,7 @@ public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, U
               + ".");
     }
     UserId userId =
-        UserId.parse(id)
+        UserId.parse(resolver().resolveUser(ON_BEHALF_OF_HEADER, id))
             .orElseThrow(
                 () -> ApiException.invalid(ON_BEHALF_OF_HEADER + " is not a valid user ID"));
     AccountStatus user =

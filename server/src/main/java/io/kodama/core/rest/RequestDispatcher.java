@@ -208,27 +208,26 @@ final class RequestDispatcher {
     }
   }
 
-  private static ApiResponse handle(RequestExchange exchange, Caller caller, Buffer body) {
+  private ApiResponse handle(RequestExchange exchange, Caller caller, Buffer body) {
     try (BodyStream stream = exchange.endpoint().isStreamed() ? exchange.stream() : null) {
       return handle(exchange, caller, body, stream);
     }
   }
 
-  private static ApiResponse handle(
+  private ApiResponse handle(
       RequestExchange exchange, Caller caller, Buffer body, @Nullable BodyStream stream) {
-    return exchange
-        .endpoint()
-        .handle(
-            new ApiRequest(
-                caller,
-                exchange.address(),
-                exchange.userAgent(),
-                exchange.serverOrigin(),
-                exchange.path(),
-                exchange.query(),
-                body,
-                name -> header(exchange, name),
-                stream));
+    ApiRequest request =
+        new ApiRequest(
+            caller,
+            exchange.address(),
+            exchange.userAgent(),
+            exchange.serverOrigin(),
+            exchange.path(),
+            exchange.query(),
+            body,
+            name -> header(exchange, name),
+            stream);
+    return exchange.endpoint().handle(authenticator.resolver().resolve(request));
   }
 
   /** Several {@code Prefer} or {@code X-Forwarded-For} headers are equivalent to one list. */

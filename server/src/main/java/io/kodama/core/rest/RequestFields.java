@@ -328,11 +328,16 @@ public final class RequestFields {
 
   /** Returns the {@code data} field, or null if it was not sent. */
   public static @Nullable JsonNode data(@Nullable JsonNode sent) {
+    return data(sent, "data");
+  }
+
+  /** Returns a field that holds application data, or null if it was not sent. */
+  public static @Nullable JsonNode data(@Nullable JsonNode sent, String name) {
     if (sent == null || sent.isNull()) {
       return null;
     }
     if (!ApplicationData.isValid(sent)) {
-      throw ApiException.invalid(ApplicationData.REQUIREMENT);
+      throw ApiException.invalid(ApplicationData.requirement(name));
     }
     return sent;
   }

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PostgresRoomStore implements RoomStore {
 
+  private static final Sql FIND_DATA = Sql.of("find_data");
   private static final Sql FIND_ROOM = Sql.of("find_room");
   private static final Sql FIND_MEMBERSHIP = Sql.of("find_membership");
   private static final Sql FIND_PREVIEW = Sql.of("find_preview");
@@ -99,6 +100,11 @@ public final class PostgresRoomStore implements RoomStore {
   @Override
   public Optional<Room> find(RoomId room) {
     return database.query(FIND_ROOM).set("room_id", room).one(Rows::room);
+  }
+
+  @Override
+  public String findData(RoomId room) {
+    return database.query(FIND_DATA).set("room_id", room).single(row -> row.getString(1));
   }
 
   @Override

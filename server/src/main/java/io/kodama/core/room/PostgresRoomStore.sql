@@ -3,6 +3,9 @@ SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, 
   admins_only, members_manage, managed
 FROM rooms WHERE room_id = :room_id
 
+-- name: find_data
+SELECT coalesce((SELECT data FROM rooms WHERE room_id = :room_id), '{}')
+
 -- name: find_membership
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL AS archived,
        m.role, m.read_seq, r.slow_mode_s, r.topic, r.admins_only, r.members_manage, r.managed,

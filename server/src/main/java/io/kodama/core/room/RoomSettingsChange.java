@@ -39,19 +39,20 @@ public record RoomSettingsChange(Database database, RoomId room) {
    */
   public boolean apply(Database.Work<Boolean> update) {
     return database.transact(
-        "change the settings of room " + room,
-        connection -> {
-          Optional<Settings> before = lock(connection);
-          if (before.isEmpty() || !update.run(connection)) {
-            return false;
-          }
-          Settings after = lock(connection).orElseThrow();
-          AuditEvent event = toEvent(before.get(), after);
-          if (!event.changes().isEmpty()) {
-            new AuditLogWriter(connection, after.readAt()).add(event);
-          }
-          return true;
-        });
+        "change the settings of room " + room, connection -> apply(connection, update));
+  }
+
+  private boolean apply(Connection connection, Database.Work<Boolean> update) throws SQLException {
+    Optional<Settings> before = lock(connection);
+    if (before.isEmpty() || !update.run(connection)) {
+      return false;
+    }
+    Settings after = lock(connection).orElseThrow();
+    AuditEvent event = toEvent(before.get(), after);
+    if (!event.changes().isEmpty()) {
+      new AuditLogWriter(connection, after.readAt()).add(event);
+    }
+    return true;
   }
 
   /** Turns a channel into a group. Returns false for any other room. */
@@ -66,9 +67,19 @@ public record RoomSettingsChange(Database database, RoomId room) {
         });
   }
 
-  /** Replaces the application data of a group or a channel. Null removes it. */
-  public void setData(@Nullable String data) {
-    apply(connection -> SET_DATA.on(connection).set("room_id", room).set("data", data).updateAny());
+  /**
+   * Replaces the application data of a group or a channel, in the caller's transaction. Null
+   * removes it. Returns whether it changed.
+   */
+  public boolean setData(Connection connection, @Nullable String data) throws SQLException {
+    return apply(
+        connection,
+        _ -> SET_DATA.on(connection).set("room_id", room).set("data", data).updateAny());
+  }
+
+  /** Locks the room until the caller's transaction ends, and returns its application data. */
+  public Optional<String> lockData(Connection connection) throws SQLException {
+    return lock(connection).map(Settings::data);
   }
 
   private AuditEvent toEvent(Settings before, Settings after) {

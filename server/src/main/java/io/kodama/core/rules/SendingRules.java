@@ -238,7 +238,7 @@ public final class SendingRules implements AutoCloseable {
   }
 
   private boolean mayAffectRules(RoomChange change) {
-    return change instanceof RoomChange.Updated(Room room)
+    return change instanceof RoomChange.Updated(Room room, _)
         ? room.slowModeSeconds() != of(room.roomId()).slowMode().toSeconds()
             || room.postsFrom() != of(room.roomId()).postsFrom()
         : rooms.containsKey(change.roomId());

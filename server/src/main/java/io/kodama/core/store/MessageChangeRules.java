@@ -68,9 +68,8 @@ public final class MessageChangeRules {
     List<Mention> allowed = request.mayAddMentions() ? mentions : withoutNew(mentions, message);
     Verdict verdict =
         switch (request.change()) {
-          case Change.Edit edit when message.extras().note() != null ->
-              NoteRules.edit(message, request, edit, allowed);
           case Change.Edit edit -> edit(message, request, edit, allowed);
+          case Change.ReplaceData replace -> replaceData(message, request, replace, allowed);
           case Change.BotUpdate update -> applyBotUpdate(message, request, update, allowed);
           case Change.FinishStream finish -> finishStream(message, request, finish, allowed);
           case Change.Vote vote ->
@@ -137,6 +136,9 @@ public final class MessageChangeRules {
 
   private static Verdict edit(
       Message message, ChangeRequest request, Change.Edit edit, List<Mention> mentions) {
+    if (message.extras().note() != null) {
+      return NoteRules.edit(message, request, edit, mentions);
+    }
     // A tombstone does not show whether it was a note, which other members could edit.
     if (message.isDeleted()) {
       return rejected(RejectionReason.DELETED);
@@ -175,6 +177,31 @@ public final class MessageChangeRules {
         ? rejected(violation)
         : new Verdict.Changed(
             withSource(message.edited(edit.content(), mentions, request.now()), null, null));
+  }
+
+  private static Verdict replaceData(
+      Message message, ChangeRequest request, Change.ReplaceData replace, List<Mention> mentions) {
+    if (message.isDeleted()) {
+      return rejected(RejectionReason.DELETED);
+    }
+    String content = replace.contentFor(message);
+    Verdict text =
+        content == null
+            ? new Verdict.Unchanged()
+            : edit(message, request, new Change.Edit(content, replace.rev()), mentions);
+    return switch (text) {
+      case Verdict.Changed(Message edited) -> withData(edited, replace.data());
+      case Verdict.Unchanged _ when Objects.equals(message.extras().data(), replace.data()) -> text;
+      case Verdict.Unchanged _ ->
+          replace.rev() == null || replace.rev() == message.revision().rev()
+              ? withData(message, replace.data())
+              : new Verdict.Conflict();
+      case Verdict.Conflict _, Verdict.Rejected _ -> text;
+    };
+  }
+
+  private static Verdict withData(Message message, @Nullable String data) {
+    return new Verdict.Changed(message.with(message.extras().withData(data)));
   }
 
   /** Returns the reason why the content is invalid for the message, or null if it is valid. */

@@ -37,6 +37,11 @@ public interface MessageChangeStore {
       return null;
     }
 
+    /** Like {@link #content}, for the current state of the message. */
+    default @Nullable String contentFor(Message message) {
+      return content();
+    }
+
     /**
      * An edit.
      *
@@ -44,6 +49,22 @@ public interface MessageChangeStore {
      * @param rev the revision that the edit is based on; null to skip the check
      */
     record Edit(String content, @Nullable Long rev) implements Change {}
+
+    /**
+     * The backend's replacement of {@link MessageExtras#data}, on behalf of any member. It is not
+     * an edit, unless the text changes too.
+     *
+     * @param data null to remove it
+     * @param content as in {@link Edit}; null to keep the text
+     * @param rev as in {@link Edit}
+     */
+    record ReplaceData(@Nullable String data, @Nullable String content, @Nullable Long rev)
+        implements Change {
+      @Override
+      public @Nullable String contentFor(Message message) {
+        return message.content().equals(content) ? null : content;
+      }
+    }
 
     /**
      * A bot's update of its own message. The edit window does not apply.

@@ -44,6 +44,9 @@ public interface RoomStore {
 
   Optional<Room> find(RoomId room);
 
+  /** Returns the application's JSON object of a room, which is empty if there is none. */
+  String findData(RoomId room);
+
   /**
    * Returns a user's membership, or empty if the user is not a member or the room does not exist.
    */

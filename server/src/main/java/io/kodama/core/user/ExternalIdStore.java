@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Map.Entry;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +23,7 @@ public record ExternalIdStore(ChatDatabase database) {
 
   private static final Sql CLAIM = Sql.of("claim_external_ids");
   private static final Sql FIND = Sql.of("find_external_ids");
-
+  private static final Sql MOVE = Sql.of("move_room_external_id");
   private static final Sql FIND_SENDER = Sql.of("find_sender_ids");
 
   /** The external IDs of a message's room and author. Each is null if there is none. */
@@ -36,6 +37,14 @@ public record ExternalIdStore(ChatDatabase database) {
         .set("room_id", room)
         .set("user_id", user)
         .single(Query.mapTo(Sender.class));
+  }
+
+  public Optional<UserId> findUser(String externalId) {
+    return find(Kind.USER, List.of(externalId)).values().stream().findAny().map(UserId::new);
+  }
+
+  public Optional<RoomId> findRoom(String externalId) {
+    return find(Kind.ROOM, List.of(externalId)).values().stream().findAny().map(RoomId::new);
   }
 
   /** Returns the Kodama IDs of the known external IDs. */
@@ -70,6 +79,11 @@ public record ExternalIdStore(ChatDatabase database) {
           insert(connection, kind, ids);
           return find(connection, kind, ids.keySet());
         });
+  }
+
+  /** Gives the external ID of one room to another, unless that has its own. */
+  public void move(RoomId from, RoomId to) {
+    database.query(MOVE).set("from_id", from).set("to_id", to).update();
   }
 
   static void insert(Connection connection, Kind kind, Map<String, Long> ids) throws SQLException {

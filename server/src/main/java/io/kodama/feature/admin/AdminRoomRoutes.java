@@ -14,6 +14,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.store.Actor;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.CreateResult;
 import io.kodama.core.store.RoomStore.NewRoom;
@@ -143,7 +144,8 @@ public record AdminRoomRoutes(
               room.externalId(), made, room.name() != null, topic(room, made.type()), data));
     }
     requireExisting(allMembers);
-    List<CreatedRoom> created = plans.isEmpty() ? List.of() : createRooms(plans, known);
+    List<CreatedRoom> created =
+        plans.isEmpty() ? List.of() : createRooms(plans, known, request.actor());
     return ApiResponse.created(new CreateRoomsResponse(created));
   }
 
@@ -229,7 +231,8 @@ public record AdminRoomRoutes(
    * Creates the rooms. Each external id is first bound to the id that its room will have, so that
    * an interrupted or concurrent duplicate request creates the same room.
    */
-  private List<CreatedRoom> createRooms(List<PlannedRoom> plans, Map<String, Long> known) {
+  private List<CreatedRoom> createRooms(
+      List<PlannedRoom> plans, Map<String, Long> known, Actor actor) {
     requireSameKinds(plans);
     Map<String, Long> claimed =
         externalIds.claim(
@@ -245,7 +248,7 @@ public record AdminRoomRoutes(
       NewRoom room = boundId == null ? plan.room() : withId(plan.room(), new RoomId(boundId));
       Optional<Room> present = boundId == null ? Optional.empty() : rooms.find(room.roomId());
       present.ifPresent(existing -> requireFitting(existing, plan));
-      present.ifPresent(existing -> updates.add(() -> update(existing, plan)));
+      present.ifPresent(existing -> updates.add(() -> update(existing, plan, actor)));
       if (present.isEmpty()) {
         missing.putIfAbsent(room.roomId(), room);
       }
@@ -277,9 +280,9 @@ public record AdminRoomRoutes(
   }
 
   /** Gives an existing room the requested data, and its name on behalf of the first member. */
-  private void update(Room room, PlannedRoom plan) {
+  private void update(Room room, PlannedRoom plan, Actor actor) {
     if (plan.data() != null) {
-      roomAdmin.setData(room.roomId(), plan.data());
+      roomAdmin.setData(room.roomId(), plan.data(), actor);
     }
     NewRoom requested = plan.room();
     if (plan.isNamed()
@@ -362,7 +365,10 @@ public record AdminRoomRoutes(
               changes.addAll(RoomChangePublisher.membersAdded(made, members));
               yield made;
             }
-            case CreateResult.Existing(Room existing) -> existing;
+            case CreateResult.Existing(Room existing) -> {
+              externalIds.store().move(newRooms.get(next).roomId(), existing.roomId());
+              yield existing;
+            }
             case CreateResult.UnknownUsers(List<UserId> unknown) ->
                 throw ApiException.invalid(
                     "member_ids contains users that do not exist: " + unknown);

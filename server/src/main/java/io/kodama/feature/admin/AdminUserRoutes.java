@@ -29,6 +29,7 @@ import io.kodama.core.store.ProfileField;
 import io.kodama.core.user.ApplicationUserStore;
 import io.kodama.core.user.ApplicationUserStore.DataChange;
 import io.kodama.core.user.DeactivationSource;
+import io.kodama.core.user.ExternalIdStore;
 import io.kodama.core.user.StatusChange;
 import io.kodama.feature.email.EmailOutbox;
 import io.kodama.feature.email.EmailOutbox.Recipient;
@@ -169,6 +170,13 @@ public record AdminUserRoutes(
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String sentTo) {}
 
   private ApiResponse list(ApiRequest request) {
+    String externalId = request.queryLookup("external_id");
+    if (externalId != null) {
+      UserAdminStore store = userService.store();
+      Optional<UserId> id = new ExternalIdStore(store.database()).findUser(externalId);
+      List<UserDetails> user = store.find(id.stream().toList());
+      return ApiResponse.ok(new Page(views(user), null, (long) user.size()));
+    }
     UserSearchStore.Result found =
         userService.search(
             UserSearchParameters.parse(request),

@@ -16,11 +16,17 @@ import io.kodama.model.PostsFrom;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.http.ErrorReason;
 import io.kodama.platform.version.ClusterVersions;
+import io.kodama.platform.version.GatedFeature;
+import io.kodama.platform.version.Release;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Renames, archives, transfers and deletes rooms, and notifies their members. The caller must have
@@ -32,6 +38,27 @@ public record RoomAdminService(
     RoomChangePublisher publisher,
     MembershipNotifier membershipNotifier,
     InstantSource clock) {
+
+  public static final GatedFeature EXPECTED_DATA =
+      new GatedFeature(
+          "expected_data",
+          Release.V0_6_0,
+          "Changing a room with expected_data",
+          "It ignores the precondition.");
+
+  /**
+   * Changes that apply together or not at all. A null component is left unchanged.
+   *
+   * @param expectedData what the room's data must be; null to skip the check
+   */
+  record Update(
+      @Nullable UserId owner,
+      @Nullable JsonNode data,
+      @Nullable Boolean archived,
+      @Nullable JsonNode expectedData) {}
+
+  /** What an update has changed. */
+  private record Applied(TransferResult.@Nullable Done transfer, boolean data, boolean archived) {}
 
   public void rename(RoomId room, String name, UserId actor) {
     rooms.rename(room, name, actor, clock.instant());
@@ -45,9 +72,57 @@ public record RoomAdminService(
     }
   }
 
-  /** Replaces the application data with a valid value. Members are not notified. */
-  public void setData(RoomId room, JsonNode data) {
-    new RoomSettingsChange(store.database(), room).setData(ApplicationData.toStored(data));
+  /** Replaces the application data with a valid value. */
+  public void setData(RoomId room, JsonNode data, Actor actor) {
+    update(room, new Update(null, data, null, null), actor);
+  }
+
+  public void transferOwnership(RoomId room, UserId newOwner, Actor actor) {
+    update(room, new Update(newOwner, null, null, null), actor);
+  }
+
+  void update(RoomId room, Update update, Actor actor) {
+    if (update.expectedData() != null) {
+      versions().require(EXPECTED_DATA);
+    }
+    Applied applied =
+        store
+            .database()
+            .transact("change room " + room, connection -> apply(connection, room, update, actor));
+    if (applied.transfer() != null && update.owner() != null) {
+      publishTransfer(room, update.owner(), applied.transfer());
+    }
+    if (applied.data() || applied.archived()) {
+      publishUpdate(room, applied.data() ? rooms.findData(room) : null);
+    }
+  }
+
+  /**
+   * An exception rolls back. The transfer comes first, because it locks the user before the room.
+   */
+  private Applied apply(Connection connection, RoomId room, Update update, Actor actor)
+      throws SQLException {
+    Instant now = clock.instant();
+    TransferResult.Done transfer =
+        update.owner() == null
+            ? null
+            : requireAccepted(
+                RoomAdminStore.transferOwnership(connection, room, update.owner(), actor, now));
+    RoomSettingsChange settings = new RoomSettingsChange(store.database(), room);
+    if (update.expectedData() != null
+        && !ApplicationData.isSame(
+            update.expectedData(), settings.lockData(connection).orElse(null))) {
+      throw ApiException.of(
+              ApiException.Code.CHANGED,
+              "The room was not changed, because its data differs from expected_data. Read the room again.")
+          .withReason(ErrorReason.DATA_CHANGED);
+    }
+    return new Applied(
+        transfer,
+        update.data() != null
+            && settings.setData(connection, ApplicationData.toStored(update.data())),
+        update.archived() != null
+            && RoomAdminStore.setArchived(connection, room, update.archived(), actor, now));
   }
 
   ClusterVersions versions() {
@@ -91,28 +166,37 @@ public record RoomAdminService(
   }
 
   private void publishUpdate(RoomId room) {
-    rooms.find(room).ifPresent(found -> publisher.publish(new RoomChange.Updated(found)));
+    publishUpdate(room, null);
   }
 
-  public void transferOwnership(RoomId room, UserId newOwner, Actor actor) {
-    switch (store.transferOwnership(room, newOwner, actor, clock.instant())) {
-      case TransferResult.Done(Optional<UserId> previousOwner, boolean joined) -> {
-        List<RoomChange> changes = new ArrayList<>();
-        previousOwner.ifPresent(
-            owner -> changes.add(new RoomChange.RoleChanged(room, owner, Role.ADMIN)));
-        changes.add(new RoomChange.RoleChanged(room, newOwner, Role.OWNER));
-        if (joined) {
-          rooms
-              .find(room)
-              .ifPresent(
-                  found ->
-                      publisher.publish(
-                          RoomChangePublisher.membersAdded(found, List.of(newOwner))));
-          membershipNotifier.membersChanged(room);
-        }
-        publisher.publish(changes);
-      }
-      case TransferResult.Unchanged() -> {}
+  private void publishUpdate(RoomId room, @Nullable String changedData) {
+    rooms
+        .find(room)
+        .ifPresent(found -> publisher.publish(new RoomChange.Updated(found, changedData)));
+  }
+
+  private void publishTransfer(RoomId room, UserId newOwner, TransferResult.Done transfer) {
+    List<RoomChange> changes = new ArrayList<>();
+    transfer
+        .previousOwner()
+        .ifPresent(owner -> changes.add(new RoomChange.RoleChanged(room, owner, Role.ADMIN)));
+    changes.add(new RoomChange.RoleChanged(room, newOwner, Role.OWNER));
+    if (transfer.joined()) {
+      rooms
+          .find(room)
+          .ifPresent(
+              found ->
+                  publisher.publish(RoomChangePublisher.membersAdded(found, List.of(newOwner))));
+      membershipNotifier.membersChanged(room);
+    }
+    publisher.publish(changes);
+  }
+
+  /** Returns null if the user was the owner already. */
+  private static TransferResult.@Nullable Done requireAccepted(TransferResult result) {
+    return switch (result) {
+      case TransferResult.Done done -> done;
+      case TransferResult.Unchanged() -> null;
       case TransferResult.NotMember() ->
           throw ApiException.invalid(
               "The new owner must be a member of the room, unless only guests and bots are left.");
@@ -122,7 +206,7 @@ public record RoomAdminService(
       case TransferResult.Banned() -> throw RoomAccess.banned();
       case TransferResult.UnknownUser() -> throw ApiException.notFound("user");
       case TransferResult.UnknownRoom() -> throw RoomAccess.notFound();
-    }
+    };
   }
 
   void delete(RoomId room, Actor actor) {

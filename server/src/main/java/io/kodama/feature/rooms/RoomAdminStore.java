@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Administration of channels and groups: ownership and archiving, but never message content. Direct
  * rooms and group messages with equal rights are excluded from all results. Each write is one
- * transaction.
+ * transaction, unless it takes a connection.
  */
 public record RoomAdminStore(ChatDatabase database) {
 
@@ -178,47 +178,44 @@ public record RoomAdminStore(ChatDatabase database) {
   private record OwnerCandidate(boolean isMember, boolean isOwner, boolean isBot) {}
 
   /** Transfers ownership of a room. The previous owner becomes a room admin. */
-  public TransferResult transferOwnership(RoomId room, UserId to, Actor by, Instant now) {
-    return database.transact(
-        "transfer ownership of room " + room,
-        connection -> {
-          MembershipChange membership = new MembershipChange(connection, room, to);
-          Optional<RoomDetails> found = find(connection, room);
-          Optional<OwnerCandidate> candidate = findOwnerCandidate(connection, room, to);
-          if (found.isEmpty()) {
-            return new TransferResult.UnknownRoom();
-          }
-          if (found.get().room().managed()) {
-            return new TransferResult.IsManaged();
-          }
-          if (candidate.isEmpty()) {
-            return new TransferResult.UnknownUser();
-          }
-          if (candidate.get().isBot()) {
-            return new TransferResult.IsBot();
-          }
-          if (candidate.get().isOwner()) {
-            return new TransferResult.Unchanged();
-          }
-          boolean joins = !candidate.get().isMember();
-          if (joins && hasMembers(connection, room)) {
-            return new TransferResult.NotMember();
-          }
-          if (joins
-              && membership.join(Objects.requireNonNullElse(by.userId(), to), now)
-                  == PutMemberResult.BANNED) {
-            return new TransferResult.Banned();
-          }
-          Owner previous = found.get().owner();
-          new AuditLogWriter(connection, by, now)
-              .add(
-                  Action.ROOM_HANDED_OVER
-                      .on(to)
-                      .in(room)
-                      .withDetail("%s (%s)".formatted(found.get().room().name(), room))
-                      .changed("owner_id", previous == null ? null : previous.user().userId(), to));
-          return new TransferResult.Done(replaceOwner(connection, room, to), joins);
-        });
+  static TransferResult transferOwnership(
+      Connection connection, RoomId room, UserId to, Actor by, Instant now) throws SQLException {
+    MembershipChange membership = new MembershipChange(connection, room, to);
+    Optional<RoomDetails> found = find(connection, room);
+    Optional<OwnerCandidate> candidate = findOwnerCandidate(connection, room, to);
+    if (found.isEmpty()) {
+      return new TransferResult.UnknownRoom();
+    }
+    if (found.get().room().managed()) {
+      return new TransferResult.IsManaged();
+    }
+    if (candidate.isEmpty()) {
+      return new TransferResult.UnknownUser();
+    }
+    if (candidate.get().isBot()) {
+      return new TransferResult.IsBot();
+    }
+    if (candidate.get().isOwner()) {
+      return new TransferResult.Unchanged();
+    }
+    boolean joins = !candidate.get().isMember();
+    if (joins && hasMembers(connection, room)) {
+      return new TransferResult.NotMember();
+    }
+    if (joins
+        && membership.join(Objects.requireNonNullElse(by.userId(), to), now)
+            == PutMemberResult.BANNED) {
+      return new TransferResult.Banned();
+    }
+    Owner previous = found.get().owner();
+    new AuditLogWriter(connection, by, now)
+        .add(
+            Action.ROOM_HANDED_OVER
+                .on(to)
+                .in(room)
+                .withDetail("%s (%s)".formatted(found.get().room().name(), room))
+                .changed("owner_id", previous == null ? null : previous.user().userId(), to));
+    return new TransferResult.Done(replaceOwner(connection, room, to), joins);
   }
 
   private static Optional<OwnerCandidate> findOwnerCandidate(
@@ -242,23 +239,26 @@ public record RoomAdminStore(ChatDatabase database) {
   /** Archives or unarchives a room. Returns whether its state changed. */
   public boolean setArchived(RoomId room, boolean archived, Actor by, Instant now) {
     return database.transact(
-        "archive room " + room,
-        connection -> {
-          Optional<String> name =
-              ARCHIVE
-                  .on(connection)
-                  .set("archived", archived)
-                  .set("now", now)
-                  .set("room_id", room)
-                  .one(row -> row.getString(1));
-          if (name.isEmpty()) {
-            return false;
-          }
-          new StoreEvent.RoomArchived(room, archived, by.userId()).publish(connection);
-          Action action = archived ? Action.ROOM_ARCHIVED : Action.ROOM_RESTORED;
-          new AuditLogWriter(connection, by, now).add(action, room.toString(), name.get());
-          return true;
-        });
+        "archive room " + room, connection -> setArchived(connection, room, archived, by, now));
+  }
+
+  static boolean setArchived(
+      Connection connection, RoomId room, boolean archived, Actor by, Instant now)
+      throws SQLException {
+    Optional<String> name =
+        ARCHIVE
+            .on(connection)
+            .set("archived", archived)
+            .set("now", now)
+            .set("room_id", room)
+            .one(row -> row.getString(1));
+    if (name.isEmpty()) {
+      return false;
+    }
+    new StoreEvent.RoomArchived(room, archived, by.userId()).publish(connection);
+    Action action = archived ? Action.ROOM_ARCHIVED : Action.ROOM_RESTORED;
+    new AuditLogWriter(connection, by, now).add(action, room.toString(), name.get());
+    return true;
   }
 
   /** Sets the interval of slow mode; 0 turns it off. Returns whether it changed. */

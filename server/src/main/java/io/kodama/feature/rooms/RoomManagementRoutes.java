@@ -18,6 +18,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.user.ExternalIdStore;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.rooms.RoomAdminStore.Order;
@@ -30,6 +31,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +53,7 @@ public record RoomManagementRoutes(
     return List.of(
         Endpoint.of("GET", "/admin/rooms", ADMIN_READ, this::list),
         Endpoint.of("GET", "/admin/owned-rooms", ADMIN_READ, this::listOwned),
+        Endpoint.of("GET", "/admin/rooms/:room_id", ADMIN_READ, this::get),
         Endpoint.of("PATCH", "/admin/rooms/:room_id", ADMIN_MANAGE, this::update)
             .readOnly(readOnlyFields())
             .audited(
@@ -64,7 +67,7 @@ public record RoomManagementRoutes(
         Endpoint.of("GET", "/admin/rooms/:room_id/successors", ADMIN_READ, this::listSuccessors));
   }
 
-  private ReadOnlyFields readOnlyFields() {
+  private static ReadOnlyFields readOnlyFields() {
     return ReadOnlyFields.inUpdate(
             "room_id room_type name created_at topic slow_mode_s posts_from members_manage events_from make_private managed external_id")
         // The field that writes the value decides, also when the request is repeated.
@@ -74,12 +77,14 @@ public record RoomManagementRoutes(
                 sent.hasNonNull("owner_id")
                     || sent.at("/owner/user_id").equals(current.at("/owner/user_id")))
         .changing("archived_at", (_, sent, _) -> sent.hasNonNull("archived"))
-        .changing("members_count last_message_at files_count files_bytes")
-        .readWith(request -> ApiResponse.ok(AdminRoomView.of(requireRoom(request))));
+        .changing("members_count last_message_at files_count files_bytes");
   }
 
   public record UpdateRoomRequest(
-      @Nullable String ownerId, @Nullable Boolean archived, @Nullable JsonNode data) {}
+      @Nullable String ownerId,
+      @Nullable Boolean archived,
+      @Nullable JsonNode data,
+      @Nullable JsonNode expectedData) {}
 
   record OwnerView(
       UserId userId,
@@ -136,6 +141,12 @@ public record RoomManagementRoutes(
   record SuccessorList(List<UserView> users) {}
 
   private ApiResponse list(ApiRequest request) {
+    String externalId = request.queryLookup("external_id");
+    if (externalId != null) {
+      Optional<RoomDetails> room =
+          new ExternalIdStore(store.database()).findRoom(externalId).flatMap(store::find);
+      return ApiResponse.ok(new Page(room.map(AdminRoomView::of).stream().toList(), null));
+    }
     String query = request.queryText("query");
     Slice<RoomDetails> slice =
         store.search(
@@ -183,17 +194,17 @@ public record RoomManagementRoutes(
   private ApiResponse update(ApiRequest request) {
     UpdateRoomRequest body = request.body(UpdateRoomRequest.class);
     UserId owner = body.ownerId() == null ? null : RequestFields.user(body.ownerId(), "owner_id");
-    JsonNode data = RequestFields.data(body.data());
-    RoomId id = requireRoom(request).room().roomId();
-    if (owner != null) {
-      roomAdmin.transferOwnership(id, owner, request.actor());
-    }
-    if (data != null) {
-      roomAdmin.setData(id, data);
-    }
-    if (body.archived() != null) {
-      roomAdmin.setArchived(id, body.archived(), request.actor());
-    }
+    RoomAdminService.Update update =
+        new RoomAdminService.Update(
+            owner,
+            RequestFields.data(body.data()),
+            body.archived(),
+            RequestFields.data(body.expectedData(), "expected_data"));
+    roomAdmin.update(requireRoom(request).room().roomId(), update, request.actor());
+    return get(request);
+  }
+
+  private ApiResponse get(ApiRequest request) {
     return ApiResponse.ok(AdminRoomView.of(requireRoom(request)));
   }
 

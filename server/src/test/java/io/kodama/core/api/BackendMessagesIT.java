@@ -88,11 +88,8 @@ class BackendMessagesIT {
 
     assertThat(buyer.patch(messages + "/1", Map.of("content", "New")).json().path("data"))
         .hasToString("{\"total_Cents\":4200}");
-    assertThat(
-            buyer
-                .patch(messages + "/1", Map.of("content", "New", "data", Map.of("total_Cents", 1)))
-                .status())
-        .isEqualTo(422);
+    assertManaged(
+        buyer.patch(messages + "/1", Map.of("content", "New", "data", Map.of("total_Cents", 1))));
     assertThat(buyer.post(messages, message(Map.of("data", "text"))).text("detail"))
         .startsWith("data must be a JSON object");
 

@@ -100,6 +100,7 @@ public abstract class DeliveryContractTest {
             new RoomChange.MembersRemoved(OTHER_ROOM, users(5, 6)),
             new RoomChange.RoleChanged(ROOM, USER, Role.ADMIN),
             new RoomChange.Updated(room(ROOM, "")),
+            new RoomChange.Updated(room(ROOM, ""), "{\"state\":\"対応中\"}"),
             new RoomChange.Deleted(ROOM),
             new StateChange(USER, StateChange.Topic.THREADS, OTHER_ROOM),
             new StateChange(USER, StateChange.Topic.SAVED, null),

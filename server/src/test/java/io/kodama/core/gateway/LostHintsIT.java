@@ -276,6 +276,15 @@ class LostHintsIT {
   }
 
   @Test
+  void shouldReportRoomDataDespiteAHintOfOtherChanges() {
+    execute("UPDATE rooms SET data = '{\"state\":\"open\"}' WHERE room_id = $room");
+    FIXTURE.bus.publishChange(new RoomChange.Updated(FIXTURE.rooms.find(room).orElseThrow()));
+    reconcile();
+
+    assertThat(frames(annSocket, "room")).asString().containsOnlyOnce("'data':{'state':'open'}");
+  }
+
+  @Test
   void shouldNotRepeatAHintThatArrived() {
     FIXTURE.announcedGroup(List.of(bob));
     FIXTURE.rooms.rename(room, "renamed", ann, Instant.now());

@@ -128,7 +128,7 @@ class AsyncApiTest {
         List.of(
             ServerFrames.roomAdded(direct),
             ServerFrames.roomAdded(group),
-            ServerFrames.roomUpdated(group),
+            ServerFrames.roomUpdated(group, "{\"state\":\"open\"}"),
             ServerFrames.roleChanged(ROOM, USER, Role.OWNER),
             ServerFrames.roomRemoved(ROOM),
             ServerFrames.roomDeleted(ROOM)));

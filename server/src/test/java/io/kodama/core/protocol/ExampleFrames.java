@@ -332,7 +332,9 @@ final class ExampleFrames {
     }
     return switch (text(frame, "change")) {
       case "added" -> ServerFrames.roomAdded(roomData(frame));
-      case "updated" -> ServerFrames.roomUpdated(roomData(frame));
+      case "updated" ->
+          ServerFrames.roomUpdated(
+              roomData(frame), frame.has("data") ? frame.get("data").toString() : null);
       case "removed" -> ServerFrames.roomRemoved(room(frame));
       case "deleted" -> ServerFrames.roomDeleted(room(frame));
       default -> throw new AssertionError("the server knows no such change: " + frame);

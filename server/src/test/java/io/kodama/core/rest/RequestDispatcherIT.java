@@ -7,6 +7,7 @@ import io.kodama.LogCapture;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.core.audit.Exemption;
+import io.kodama.core.user.ExternalIdStore;
 import io.kodama.platform.capacity.Cancellation;
 import io.kodama.platform.capacity.FairShare;
 import io.kodama.platform.capacity.FairShare.Limits;
@@ -81,7 +82,8 @@ class RequestDispatcherIT {
   private URI serve(Endpoint... endpoints) {
     RequestDispatcher front =
         new RequestDispatcher(
-            new RequestAuthenticator(api.tokens, api.apiKeys, api.users),
+            new RequestAuthenticator(
+                api.tokens, api.apiKeys, api.users, new ExternalIdStore(api.database)),
             new ClientAddress(_ -> false),
             Thread::startVirtualThread,
             MAX_REQUESTS,

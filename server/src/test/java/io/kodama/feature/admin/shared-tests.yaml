@@ -55,6 +55,7 @@ updates_without_resource: |
   /admin/config
 
 list_parameters:
+  external_id: unknown
   after: $earlier
   active_since: $earlier $recently
   inactive_since: $earlier

@@ -6,6 +6,7 @@ authorization: |
   GET /channels                         | 200 200 200 403
   GET /admin/rooms                      | 403 403 200 200
   GET /admin/owned-rooms?user_ids=1     | 403 403 200 200
+  GET /admin/rooms/{room_id}            | 403 403 200 200
   PATCH /admin/rooms/{room_id}          | 403 403 200 200
   DELETE /admin/rooms/{room_id}         | 403 403 204 404
   GET /admin/rooms/{room_id}/successors | 403 403 200 200

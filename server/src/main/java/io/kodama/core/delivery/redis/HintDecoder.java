@@ -47,9 +47,7 @@ final class HintDecoder {
       case ROLE_CHANGED ->
           new ReceivedHint.Changed(
               in.fixed(), new RoomChange.RoleChanged(room(in), user(in), Role.valueOf(in.text())));
-      case ROOM_UPDATED ->
-          new ReceivedHint.Changed(
-              in.fixed(), new RoomChange.Updated(withTrailingFields(roomData(in), in)));
+      case ROOM_UPDATED -> new ReceivedHint.Changed(in.fixed(), updated(in));
       case ROOM_DELETED -> new ReceivedHint.Changed(in.fixed(), new RoomChange.Deleted(room(in)));
       case DRAFT_REFUSED ->
           new ReceivedHint.Direct(
@@ -127,6 +125,11 @@ final class HintDecoder {
     Room room = roomData(in);
     List<UserId> users = users(in);
     return new RoomChange.MembersAdded(withTrailingFields(room, in), users);
+  }
+
+  private static RoomChange.Updated updated(WireReader in) {
+    Room room = withTrailingFields(roomData(in), in);
+    return new RoomChange.Updated(room, in.hasMore() ? in.text() : null);
   }
 
   /** Reads the fields at the end of the item, which omits trailing flags that are false. */

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes hints as {@link HintEnvelope} items, which {@link HintDecoder} reads. Times have
@@ -125,7 +126,7 @@ final class HintEncoder {
       case RoomChange.MembersAdded(Room room, List<UserId> users) -> {
         write(body, room);
         write(body, users);
-        yield item(HintType.MEMBERS_ADDED, writeTrailingFields(body, room));
+        yield item(HintType.MEMBERS_ADDED, writeTrailingFields(body, room, null));
       }
       case RoomChange.MembersRemoved(RoomId room, List<UserId> users) -> {
         write(body.fixed(room.value()), users);
@@ -135,9 +136,9 @@ final class HintEncoder {
           item(
               HintType.ROLE_CHANGED,
               body.fixed(room.value()).fixed(user.value()).text(role.name()));
-      case RoomChange.Updated(Room room) -> {
+      case RoomChange.Updated(Room room, var data) -> {
         write(body, room);
-        yield item(HintType.ROOM_UPDATED, writeTrailingFields(body, room));
+        yield item(HintType.ROOM_UPDATED, writeTrailingFields(body, room, data));
       }
       case RoomChange.Deleted(RoomId room) -> item(HintType.ROOM_DELETED, body.fixed(room.value()));
     };
@@ -190,14 +191,15 @@ final class HintEncoder {
   }
 
   /** Writes the fields that must come last in an item. */
-  private static WireWriter writeTrailingFields(WireWriter out, Room room) {
+  private static WireWriter writeTrailingFields(WireWriter out, Room room, @Nullable String data) {
     out.varint(room.lastRev())
         .octet(room.archived() ? 1 : 0)
         .varint(room.slowModeSeconds())
         .text(room.topic())
         .octet(room.postsFrom() == PostsFrom.ADMINS ? 1 : 0);
-    if (room.membersManage()) {
-      return out.octet(room.managed() ? 1 : 0).octet(1);
+    if (room.membersManage() || data != null) {
+      out.octet(room.managed() ? 1 : 0).octet(room.membersManage() ? 1 : 0);
+      return data == null ? out : out.text(data);
     }
     return room.managed() ? out.octet(1) : out;
   }

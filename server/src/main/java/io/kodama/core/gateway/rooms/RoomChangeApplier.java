@@ -83,15 +83,15 @@ public final class RoomChangeApplier {
       case RoomChange.MembersAdded(Room room, List<UserId> users) -> added(room, users);
       case RoomChange.MembersRemoved(RoomId room, List<UserId> users) -> removed(room, users);
       case RoomChange.Deleted(RoomId room) -> deleted(room);
-      case RoomChange.Updated(Room room) -> updated(room);
+      case RoomChange.Updated(Room room, var data) -> updated(room, data);
       case RoomChange.RoleChanged(RoomId room, UserId user, var role) ->
           broadcast(room, ServerFrames.roleChanged(room, user, role));
     };
   }
 
-  private CompletionStage<Void> updated(Room room) {
+  private CompletionStage<Void> updated(Room room, @Nullable String data) {
     archive.update(room);
-    return broadcast(room.roomId(), ServerFrames.roomUpdated(room));
+    return broadcast(room.roomId(), ServerFrames.roomUpdated(room, data));
   }
 
   private CompletionStage<Void> broadcast(RoomId room, byte[] frame) {

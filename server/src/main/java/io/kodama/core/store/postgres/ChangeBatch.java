@@ -168,7 +168,7 @@ public final class ChangeBatch {
     }
     boolean reacted = reactions.isActive(request);
     int pinned = pins.getOrDefault(request.roomId(), 0);
-    String newContent = request.change().content();
+    String newContent = request.change().contentFor(message);
     String content = newContent == null ? null : message.extras().ownText(newContent);
     StoredResponse response = responses.current(request);
     List<Mention> mentions =
@@ -213,7 +213,7 @@ public final class ChangeBatch {
   }
 
   private boolean exceedsMentionLimit(Message before, ChangeRequest request) {
-    String content = request.change().content();
+    String content = request.change().contentFor(before);
     return content != null
         && mentionResolver.exceedsMentionLimit(before, request.userId(), content);
   }

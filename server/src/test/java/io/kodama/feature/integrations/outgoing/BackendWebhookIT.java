@@ -94,6 +94,20 @@ class BackendWebhookIT {
   }
 
   @Test
+  void shouldDeliverReplacedDataAsAChange() {
+    send(room, "Tuesday");
+    deliver();
+
+    shop.callAs(
+        buyer, "PATCH", "/rooms/" + room + "/messages/1", Map.of("data", Map.of("booked", true)));
+
+    JsonNode event = deliver().getLast();
+    assertThat(List.of("/type", "/room_external_id", "/data/data/booked"))
+        .map(path -> event.at(path).asText())
+        .containsExactly("message.changed", order, "true");
+  }
+
+  @Test
   void shouldDeliverOnlyManagedRoomsWithTheirExternalIds() {
     send(api.createGroup(api.createUser(), buyer), "private");
     send(room, "one");
