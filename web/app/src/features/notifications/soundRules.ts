@@ -2,6 +2,7 @@ import {
   type ChatState,
   type ChatStore,
   hasGroupMention,
+  isHiddenByBlock,
   isMuted,
   isUnreadMention,
   mentionsUser,
@@ -25,11 +26,12 @@ const CONFIRMATION_TIMEOUT_MS = 15_000;
  * may be known only after the room's unread mentions have been fetched.
  */
 export function whenAudible(message: Message, store: ChatStore, play: () => void): void {
-  const isAudible = ({ rooms, self, blocked, notificationSettings: general }: ChatState) => {
+  const isAudible = (state: ChatState) => {
+    const { rooms, self, notificationSettings: general } = state;
     const room = rooms.get(message.roomId);
     return (
       general !== null &&
-      !blocked.has(message.userId) &&
+      !isHiddenByBlock(state, message) &&
       shouldPlaySound({
         message,
         room,

@@ -1,4 +1,10 @@
-import { useChatState, useIsBlocked, useName, useRoomTitle } from "@kodama/chat";
+import {
+  useChatState,
+  useIsBlocked,
+  useIsHiddenByBlock,
+  useName,
+  useRoomTitle,
+} from "@kodama/chat";
 import { forwardedText, ownText, usePreview, useSummary } from "@kodama/chat/content";
 import { parseWithSource, useParser } from "@kodama/chat/markdown";
 import { AccountBadge } from "@kodama/chat/users";
@@ -27,7 +33,7 @@ export const SearchHit = memo(function Content({
   const { roomId, userId, timestamp, threadSeq, forwarded, replies } = message;
   const name = useName(userId);
   const room = useChatState((state) => state.rooms.get(roomId));
-  const isHidden = useIsBlocked(userId) && !room?.peer;
+  const isHidden = useIsHiddenByBlock(message) && !room?.peer;
   const hidesForward = useIsBlocked(forwarded?.userId);
   const files = [...(message.files ?? []), ...((!hidesForward && forwarded?.files) || [])].filter(
     ({ fileId }) => !file || fileId === file.fileId,
@@ -125,7 +131,7 @@ function Quotation({ message }: { readonly message: SearchResult }) {
   const t = useT();
   const preview = usePreview(message);
   const isDirect = useChatState((state) => !!state.rooms.get(message.roomId)?.peer);
-  const isHidden = useIsBlocked(message.userId) && !isDirect;
+  const isHidden = useIsHiddenByBlock(message) && !isDirect;
   return (
     <span className="min-w-0 flex-1 *:line-clamp-2 *:text-fine">
       {isHidden ? (

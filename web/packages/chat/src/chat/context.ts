@@ -1,4 +1,4 @@
-import type { TeamPermission } from "@kodama/client";
+import type { Message, TeamPermission } from "@kodama/client";
 import { createContext, useContext } from "react";
 import { useStore } from "zustand";
 import type { Chat } from "./chat";
@@ -40,6 +40,20 @@ export function usePermission(permission: TeamPermission): boolean {
 /** Whether the signed-in user has blocked this user. */
 export function useIsBlocked(userId: string | undefined): boolean {
   return useChatState((state) => state.blocked.has(userId ?? ""));
+}
+
+type Authored = Partial<Pick<Message, "userId" | "messageType">>;
+
+/** Whether a block hides the message. It never hides a type that only the backend can send. */
+export function isHiddenByBlock({ blocked, self }: ChatState, message?: Authored | null): boolean {
+  return (
+    blocked.has(message?.userId ?? "") &&
+    !self.backendMessageTypes?.includes(message?.messageType ?? "")
+  );
+}
+
+export function useIsHiddenByBlock(message: Authored | null | undefined): boolean {
+  return useChatState((state) => isHiddenByBlock(state, message));
 }
 
 /** Whether the user may open the Administration area. */

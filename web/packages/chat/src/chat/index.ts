@@ -1,11 +1,13 @@
 export { Chat, type ChatPlugin } from "./chat";
 export {
   ChatProvider,
+  isHiddenByBlock,
   useCanAdminister,
   useChat,
   useChatState,
   useIsBlocked,
   useIsGuest,
+  useIsHiddenByBlock,
   useIsManaged,
   usePermission,
 } from "./context";

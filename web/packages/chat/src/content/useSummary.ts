@@ -1,6 +1,6 @@
 import { useT } from "@kodama/ui/i18n";
 import { useMemo } from "react";
-import { useChatState, useIsBlocked } from "../chat/context";
+import { useChatState, useIsBlocked, useIsHiddenByBlock } from "../chat/context";
 import { excerptOf } from "../markdown/excerpt";
 import { plainText, useParser } from "../markdown/parse";
 import { forwardedText, pollOptions } from "./parts";
@@ -36,7 +36,7 @@ export function useSummary(message: Summarized | null | undefined, isWhole = tru
 export function usePreview(message: Summarized | null | undefined): string {
   const t = useT();
   const summary = useSummary(message, false);
-  return useIsBlocked(message?.userId) && message?.messageType !== "deleted"
+  return useIsHiddenByBlock(message) && message?.messageType !== "deleted"
     ? t("message.blocked")
     : summary.slice(0, MAX_PREVIEW_LENGTH);
 }

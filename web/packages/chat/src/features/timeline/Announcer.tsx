@@ -1,6 +1,6 @@
 import type { Message, TimelineView } from "@kodama/client";
 import { useEffect, useRef, useState } from "react";
-import { useChat, useChatState } from "../../chat/context";
+import { isHiddenByBlock, useChat, useChatState } from "../../chat/context";
 import { usePlainText, useSummary } from "../../content/useSummary";
 
 /** After a burst, only this many of the latest messages are announced. */
@@ -38,11 +38,11 @@ export function Announcer({
     }
     received.current = Math.max(before ?? 0, last);
     const fresh = messages.filter(
-      ({ seq, userId, streaming }) =>
+      ({ seq, userId, messageType, streaming }) =>
         (seq > (before ?? last) || unfinished.current.includes(seq)) &&
         !streaming &&
         userId !== client.userId &&
-        !store.getState().blocked.has(userId),
+        !isHiddenByBlock(store.getState(), { userId, messageType }),
     );
     unfinished.current = messages.filter(({ streaming }) => streaming).map(({ seq }) => seq);
     if (fresh.length > 0) {

@@ -70,6 +70,21 @@ describe("MessageRow", () => {
     expect(screen.getByRole("article")).toHaveFocus();
   });
 
+  it("shows a message in a blocked user's name only if its type is reserved", () => {
+    const { store } = show([message(1, { messageType: "shop.paid" })]);
+    const reserve = (type: string) =>
+      act(() =>
+        store.setState(({ self }) => ({
+          blocked: new Set([OTHER]),
+          self: { ...self, backendMessageTypes: [type] },
+        })),
+      );
+    reserve("shop.shipped");
+    expect(screen.getByText("Message from a blocked user")).toBeVisible();
+    reserve("shop.paid");
+    expect(screen.queryByText("Message from a blocked user")).toBeNull();
+  });
+
   it("marks a guest who also has a status", () => {
     const { store } = show([message(1)]);
     act(() =>

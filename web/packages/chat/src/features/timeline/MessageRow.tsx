@@ -3,7 +3,7 @@ import { Avatar, cx, lazyComponent, userColor } from "@kodama/ui";
 import { host } from "@kodama/ui/browser";
 import { useDates, useT } from "@kodama/ui/i18n";
 import { memo, type ReactNode, Suspense, useContext, useId, useState } from "react";
-import { useIsBlocked } from "../../chat/context";
+import { useIsHiddenByBlock } from "../../chat/context";
 import { hasGroupMention } from "../../chat/store/mentions";
 import { useName } from "../../chat/store/names";
 import { useHasTranslationChoice } from "../translations/translations";
@@ -56,7 +56,7 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
   const isMention = useIsMention(message);
   const [isRevealed, setRevealed] = useState(false);
   // A blocked direct room stays readable.
-  const isCollapsed = useIsBlocked(row.bubble.userId) && layout !== "direct" && !isRevealed;
+  const isCollapsed = useIsHiddenByBlock(message) && layout !== "direct" && !isRevealed;
   const Layout = layout === "column" ? ColumnLayout : BubbleLayout;
   return (
     <article

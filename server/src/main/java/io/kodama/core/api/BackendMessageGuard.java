@@ -39,7 +39,7 @@ public record BackendMessageGuard(SendingRules rules, MessageStore messages) {
           new CheckedText(
               member.room().roomId(), member.userId(), seq, new RoomAction.React(reaction)));
     }
-    if ((check == null && !rules.hasBackendTypes()) || !replacesContent(change)) {
+    if ((check == null && rules.backendTypes().isEmpty()) || !replacesContent(change)) {
       return;
     }
     // A message that is committed after this read must not be changed without the check.

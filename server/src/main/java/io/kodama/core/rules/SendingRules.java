@@ -66,6 +66,7 @@ public final class SendingRules implements AutoCloseable {
   /** Applies the settings. Call before this process accepts messages. */
   public void configure(BackendSettings backend, EgressPolicy egress) {
     backendTypes = Set.copyOf(backend.messageTypes());
+    store.database().useNoticeTypes(backendTypes);
     check = backend.check().isPresent() ? new MessageCheck(store, backend, egress) : null;
   }
 
@@ -97,8 +98,9 @@ public final class SendingRules implements AutoCloseable {
     }
   }
 
-  public boolean hasBackendTypes() {
-    return !backendTypes.isEmpty();
+  /** Returns the message types that only the backend may send and change. */
+  public Set<String> backendTypes() {
+    return backendTypes;
   }
 
   /** Returns true if only the backend may send and change messages of this type. */

@@ -9,7 +9,7 @@ import java.util.Collection;
 
 /**
  * The users that messages specifically address: those mentioned, and those who follow the thread.
- * Users who blocked the author are never notified.
+ * Users who blocked the author are notified only of the backend's notices.
  */
 record MessageAddressees(
     ResolvedMentions mentions, ThreadFollowers threadFollowers, AuthorBlocks blocks) {

@@ -16,6 +16,7 @@ record SelfView(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) int serverRetentionDays,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean userManager,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean managed,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> backendMessageTypes,
     List<String> permissions) {
 
   static SelfView of(
@@ -40,6 +41,7 @@ record SelfView(
         team.retentionDays(),
         caller.userManager(),
         own.isManaged(user),
+        own.guard().rules().backendTypes().stream().sorted().toList(),
         permissions);
   }
 }

@@ -75,6 +75,12 @@ class BackendMessagesIT {
   }
 
   @Test
+  void shouldListItsTypesForClients() {
+    assertThat(buyer.get("/users/me").json().path("backend_message_types"))
+        .hasToString("[\"shop.paid\"]");
+  }
+
+  @Test
   void shouldLetTheBackendPostInAManagedAnnouncementRoom() {
     shop.callAs(buyer, "PATCH", "/rooms/" + room, Map.of("posts_from", "admins"));
 

@@ -17,7 +17,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,7 @@ public class ChatDatabase extends Database {
   private final DatabaseEpochs epochs;
   private volatile @Nullable RemoteTier remote;
   private volatile OnlineFilter presence = OnlineFilter.NONE;
+  private volatile Set<String> noticeTypes = Set.of();
   private volatile BiFunction<Viewer, Message, Message> imageKeys = (_, message) -> message;
 
   /** Opens the pool. The database does not have to be reachable yet. */
@@ -94,6 +97,15 @@ public class ChatDatabase extends Database {
   /** Sets how the image paths of a message get a reader's keys. It must replace earlier keys. */
   public void useImageKeys(BiFunction<Viewer, Message, Message> keys) {
     imageKeys = keys;
+  }
+
+  /** Sets the message types that only the backend sends, to which no block applies. */
+  public void useNoticeTypes(Collection<String> types) {
+    noticeTypes = Set.copyOf(types);
+  }
+
+  public Set<String> noticeTypes() {
+    return noticeTypes;
   }
 
   Message addImageKeys(Viewer reader, Message message) {

@@ -8,6 +8,7 @@ import io.kodama.core.store.Range;
 import io.kodama.model.Message;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import java.time.Instant;
 import java.util.HashMap;
@@ -44,23 +45,26 @@ public record UnreadMessageReader(ChatDatabase database) {
         remote.reader(MessageFields.CLIENT), ranges, limitEach, placement -> !placement.quiet());
   }
 
-  /** Selects the messages after a read marker, except older ones and those of some authors. */
+  /**
+   * Selects the messages after a read marker, except older ones, the reader's own, and those that
+   * the reader's blocks hide.
+   */
   public record CountRequest(
-      RoomId room, long readSeq, Instant notBefore, Set<Long> ignoredAuthors) {
+      RoomId room, long readSeq, Instant notBefore, UserId reader, Set<Long> blocked) {
 
     private Range range() {
       return new Range(room, readSeq, Long.MAX_VALUE);
     }
 
-    private boolean matches(Message message) {
+    private boolean matches(Message message, Set<String> noticeTypes) {
       return !message.timestamp().isBefore(notBefore)
-          && !ignoredAuthors.contains(message.userId().value());
+          && !message.userId().equals(reader)
+          && (!blocked.contains(message.userId().value())
+              || noticeTypes.contains(message.messageType()));
     }
 
-    private String ignoredAsArray() {
-      return ignoredAuthors.stream()
-          .map(String::valueOf)
-          .collect(Collectors.joining(",", "{", "}"));
+    private String blockedAsArray() {
+      return blocked.stream().map(String::valueOf).collect(Collectors.joining(",", "{", "}"));
     }
   }
 
@@ -73,7 +77,9 @@ public record UnreadMessageReader(ChatDatabase database) {
           .setLongs("room_ids", requests, request -> request.room().value())
           .setLongs("read_seqs", requests, CountRequest::readSeq)
           .setTimes("not_before", requests, CountRequest::notBefore)
-          .setTexts("ignored", requests, CountRequest::ignoredAsArray)
+          .setLongs("readers", requests, request -> request.reader().value())
+          .setTexts("blocked", requests, CountRequest::blockedAsArray)
+          .setTexts("notice_types", database.noticeTypes(), type -> type)
           .toMap(row -> requests.get(row.getRow() - 1), row -> row.getInt(1));
     }
     List<Range> ranges = requests.stream().map(CountRequest::range).distinct().toList();
@@ -82,7 +88,12 @@ public record UnreadMessageReader(ChatDatabase database) {
     Map<CountRequest, Integer> counts = new HashMap<>();
     for (CountRequest request : requests) {
       List<Message> messages = newest.getOrDefault(request.range(), List.of());
-      counts.put(request, (int) messages.stream().filter(request::matches).count());
+      counts.put(
+          request,
+          (int)
+              messages.stream()
+                  .filter(one -> request.matches(one, database.noticeTypes()))
+                  .count());
     }
     return counts;
   }

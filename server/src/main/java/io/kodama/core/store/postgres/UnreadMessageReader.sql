@@ -15,12 +15,13 @@ ORDER BY d.number, m.seq DESC
 -- One count for each request, in order.
 SELECT (
   SELECT count(*) FROM (
-    SELECT user_id, accepted_at FROM messages w
+    SELECT user_id, message_type, accepted_at FROM messages w
     WHERE room_id = d.room_id AND seq > d.read_seq AND message_type <> 'deleted'
       AND NOT EXISTS (SELECT FROM message_changes c WHERE c.room_id = w.room_id AND c.seq = w.seq AND c.skipped IS NOT NULL)
     ORDER BY seq DESC LIMIT 100) newest
-  WHERE newest.accepted_at >= d.not_before AND newest.user_id <> ALL (d.ignored))
-FROM unnest(:room_ids::bigint[], :read_seqs::bigint[], :not_before::timestamptz[], :ignored::text[]) WITH ORDINALITY
-  AS r (room_id, read_seq, not_before, ignored, number)
-CROSS JOIN LATERAL (SELECT r.room_id, r.read_seq, r.not_before, r.ignored::bigint[] OFFSET 0) d
+  WHERE newest.accepted_at >= d.not_before AND newest.user_id <> d.reader
+    AND (newest.user_id <> ALL (d.blocked) OR newest.message_type = ANY (:notice_types::text[])))
+FROM unnest(:room_ids::bigint[], :read_seqs::bigint[], :not_before::timestamptz[], :readers::bigint[], :blocked::text[]) WITH ORDINALITY
+  AS r (room_id, read_seq, not_before, reader, blocked, number)
+CROSS JOIN LATERAL (SELECT r.room_id, r.read_seq, r.not_before, r.reader, r.blocked::bigint[] OFFSET 0) d
 ORDER BY r.number

@@ -1,10 +1,10 @@
 package io.kodama.feature.notifications.diagnostics;
 
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.DeviceId;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the stored facts of delivery reports. */
-record DeliveryFacts(Database database) {
+record DeliveryFacts(ChatDatabase database) {
   /** The number of rule changes that pruning keeps per user. */
   private static final int MAX_HISTORY = 500;
 
@@ -66,6 +66,7 @@ record DeliveryFacts(Database database) {
         .set("accepted_at", message.timestamp())
         .set("at", storedAt)
         .set("too_old", tooOld)
+        .set("is_notice", database.noticeTypes().contains(message.messageType()))
         .set("deleted", message.isDeleted())
         .set("silent", message.placement().quiet())
         .set("in_room", message.placement().isShownInRoom())

@@ -11,8 +11,8 @@ SELECT r.name AS room_name, greatest(m.read_seq, m.furthest_seq) AS read_seq, co
     WHEN :silent THEN 'silent'
     WHEN :too_old THEN 'too_old'
     WHEN (SELECT count(*) FROM history) >= :max_history THEN 'unknown'
-    WHEN EXISTS (SELECT FROM user_blocks b WHERE b.user_id = m.user_id AND b.blocked_id = :author_id AND b.created_at <= :at)
-      OR EXISTS (SELECT FROM history WHERE rule = 'user_blocks' AND subject_id = :author_id AND valid_from <= :at) THEN 'blocked'
+    WHEN NOT :is_notice AND (EXISTS (SELECT FROM user_blocks b WHERE b.user_id = m.user_id AND b.blocked_id = :author_id AND b.created_at <= :at)
+      OR EXISTS (SELECT FROM history WHERE rule = 'user_blocks' AND subject_id = :author_id AND valid_from <= :at)) THEN 'blocked'
     WHEN room.muted_until > :at THEN 'muted'
     WHEN room.notify = 'none' THEN 'room_off'
     WHEN past.level = 'none' OR options.paused_until > :at THEN 'notifications_off'

@@ -6,6 +6,7 @@ import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.feature.notifications.diagnostics.DeliveryFacts.KnownDevice;
 import io.kodama.feature.notifications.diagnostics.DeliveryFacts.MemberFacts;
 import io.kodama.feature.notifications.store.PushLog;
@@ -14,7 +15,6 @@ import io.kodama.model.DeviceId;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Database;
 import io.kodama.platform.ids.IdGenerator;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param recordedSince when this installation began to keep the records
  */
 public record DeliveryReports(
-    Database database,
+    ChatDatabase database,
     MessageStore messages,
     DeliveryReceipts receipts,
     Duration expiry,
@@ -53,7 +53,7 @@ public record DeliveryReports(
   private static final int SCAN_SIZE = 50;
 
   /** Deletes the records that no report needs any more. */
-  public static void prune(Database database, Instant now) {
+  public static void prune(ChatDatabase database, Instant now) {
     new PushLog(database).prune(now.minus(RETENTION));
     new DeliveryFacts(database).pruneHistory(now.minus(RETENTION));
   }

@@ -1,12 +1,12 @@
 package io.kodama.feature.notifications.diagnostics;
 
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.feature.notifications.diagnostics.DeliveryFacts.KnownDevice;
 import io.kodama.feature.notifications.diagnostics.DeliveryReport.DeviceReport;
 import io.kodama.feature.notifications.store.DirectPushStore;
 import io.kodama.feature.notifications.store.PushResult;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Database;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Queues a test notification and waits for the results. Blocks for up to 15 seconds. */
-public record TestNotifications(Database database, InstantSource clock) {
+public record TestNotifications(ChatDatabase database, InstantSource clock) {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
   private static final int MAX_POLLS = 60;
 

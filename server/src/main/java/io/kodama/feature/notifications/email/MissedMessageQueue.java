@@ -1,10 +1,10 @@
 package io.kodama.feature.notifications.email;
 
 import io.kodama.core.store.Range;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.feature.notifications.store.RequestNotice;
 import io.kodama.model.Message;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * References to the messages that may have to be emailed. Entries expire after a week. Several
  * processes may use the queue at once.
  */
-record MissedMessageQueue(Database database) {
+record MissedMessageQueue(ChatDatabase database) {
   private static final Duration EXPIRY = Duration.ofDays(7);
 
   /** The number of entries in one email, and that pruning keeps per user. */
@@ -126,6 +126,10 @@ record MissedMessageQueue(Database database) {
         .setUuids("client_ids", messages, m -> m.message().clientId())
         .setTimes("times", messages, MissedMessage::writtenAt)
         .setLongs("entry_ids", messages, m -> m.entry().id())
+        .setFlags(
+            "are_notices",
+            messages,
+            m -> database.noticeTypes().contains(m.message().messageType()))
         .all(row -> messages.get(row.getInt(1) - 1).editedBy(SqlValues.longOrNull(row, 2)));
   }
 

@@ -70,7 +70,8 @@ WHERE q.user_id = :user_id ORDER BY q.due_at, q.missed_id LIMIT :limit
 -- The second column is the user who added the mention by an edit. In a note, that need not be the author.
 SELECT d.number, e.author_id
 FROM unnest(:room_ids::bigint[], :seqs::bigint[], :thread_seqs::bigint[], :author_ids::bigint[], :client_ids::uuid[], :times::timestamptz[],
-  :entry_ids::bigint[]) WITH ORDINALITY AS d (room_id, seq, thread_seq, author_id, client_id, written_at, missed_id, number)
+  :entry_ids::bigint[], :are_notices::boolean[])
+  WITH ORDINALITY AS d (room_id, seq, thread_seq, author_id, client_id, written_at, missed_id, is_backend_notice, number)
 LEFT JOIN missed_messages q ON q.missed_id = d.missed_id
 JOIN rooms r ON r.room_id = d.room_id
 JOIN room_members m ON m.room_id = d.room_id AND m.user_id = :user_id AND m.left_at IS NULL
@@ -85,7 +86,7 @@ WHERE coalesce(m.notify, s.notify, 'all') <> 'none' AND (m.muted_until > :now) I
   AND CASE WHEN q.notice = 'sent' THEN x.is_unread WHEN q.notice IS NOT NULL THEN NOT EXISTS (
     SELECT FROM message_responses WHERE room_id = d.room_id AND seq = d.seq AND user_id = m.user_id AND kind = '/confirmation' AND choices <> 0)
   ELSE coalesce(e.author_id, d.author_id) <> m.user_id AND d.written_at >= m.joined_at
-  AND NOT EXISTS (SELECT FROM user_blocks b WHERE b.user_id = m.user_id AND b.blocked_id IN (d.author_id, e.author_id))
+  AND (d.is_backend_notice OR NOT EXISTS (SELECT FROM user_blocks b WHERE b.user_id = m.user_id AND b.blocked_id IN (d.author_id, e.author_id)))
   AND NOT EXISTS (SELECT FROM installation WHERE key = 'health.sender' AND value = d.author_id::text)
   AND (e.author_id IS NOT NULL OR NOT EXISTS (SELECT FROM imported_messages i WHERE i.room_id = d.room_id AND i.client_id = d.client_id))
   AND ({notification_type} = 'direct' AND x.is_unread AND (d.thread_seq IS NULL OR t.follows) OR EXISTS (

@@ -336,7 +336,8 @@ public record PendingNotificationStore(ChatDatabase database) {
         new RoomId(row.getLong("room_id")),
         row.getLong("read_seq"),
         SqlValues.instant(row, "not_before"),
-        Set.copyOf(List.of((Long[]) row.getArray("ignored_authors").getArray())));
+        new UserId(row.getLong("user_id")),
+        Set.copyOf(List.of((Long[]) row.getArray("blocked_ids").getArray())));
   }
 
   /** Releases the leases that the caller still holds and records the results. */

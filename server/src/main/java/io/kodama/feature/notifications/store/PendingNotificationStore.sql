@@ -161,7 +161,7 @@ FROM (SELECT since, due_at, newest_seq > told_seq OR named_seq IS NOT NULL AS is
 -- For each user, the 50 most recently active unread rooms in which the user is notified of all messages, with the time
 -- from which messages count and the authors whose messages do not.
 SELECT u.user_id, m.room_id, m.read_seq, greatest(m.joined_at, :not_before::timestamptz) AS not_before,
-  u.user_id || ARRAY(SELECT blocked_id FROM user_blocks WHERE user_id = u.user_id) AS ignored_authors
+  ARRAY(SELECT blocked_id FROM user_blocks WHERE user_id = u.user_id) AS blocked_ids
 FROM unnest(:user_ids::bigint[]) AS u (user_id)
 CROSS JOIN LATERAL (
   SELECT m.room_id, m.read_seq, m.joined_at
