@@ -134,9 +134,9 @@ class MessageDataIT {
     try {
       replace(staff, Map.of("data", BOOKED));
 
-      assertThat(DownloadedArchive.download(api.admin(), hold + "/archive").json("messages.json"))
+      assertThat(DownloadedArchive.download(api.admin(), hold + "/archive").json("earlier.json"))
           .asString()
-          .contains("zqxofferedk", "zqxbookedk");
+          .contains("zqxofferedk");
       assertThat(api.admin().get("/admin/reports").body()).contains("zqxofferedk");
       assertThat(DownloadedArchive.download(staff, "/users/me/archive").json("messages.json"))
           .asString()
