@@ -22,6 +22,13 @@ const external = [...Object.keys(manifest.dependencies), "react", "react-dom"];
 
 export default defineConfig({
   base: "./",
+  experimental: {
+    // Next.js turns the inner URL into a path, and `import.meta.url` into a file URL.
+    renderBuiltUrl: (file, { hostType }) =>
+      hostType === "js"
+        ? { runtime: `new URL(new URL("./${file}", import.meta.url), location.href).href` }
+        : { relative: true },
+  },
   plugins: [
     directImports(),
     react(),

@@ -1,0 +1,5 @@
+import { Inbox } from "./Inbox";
+
+export default function Page() {
+  return <Inbox />;
+}
