@@ -24,6 +24,7 @@ import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -62,6 +63,13 @@ final class MessageDetailBatch {
           Sql.of(ChangeBatch.class, "update_room_revs"),
           Sql.of(ChangeBatch.class, "commit"));
 
+  /**
+   * In a managed room of up to this many members, each member follows every thread, because an
+   * embedded chat has no other way to show that a reply has arrived. A larger room is a community
+   * rather than a conversation.
+   */
+  private static final int MAX_IMPLICIT_FOLLOWERS = 100;
+
   /** A message that is quoted or replied to. */
   private record ReplyTarget(boolean deleted, MessageRowKey thread) {}
 
@@ -86,6 +94,7 @@ final class MessageDetailBatch {
   private final Map<RoomId, Long> revs = new HashMap<>();
   private final Map<MessageRowKey, ReplyTarget> replyTargets = new HashMap<>();
   private final Map<RoomId, RoomTail> ends = new HashMap<>();
+  private final Map<RoomId, List<UserId>> implicitFollowersByRoom = new HashMap<>();
   private final Map<MessageRowKey, UserId> rootAuthors = new HashMap<>();
   private final Map<MessageRowKey, ThreadSummary> replies = new HashMap<>();
   private final Map<MessageRowKey, Set<UserId>> followersByThread = new HashMap<>();
@@ -94,6 +103,7 @@ final class MessageDetailBatch {
   private final List<MessageTransition> tracked = new ArrayList<>(0);
   private final Map<MessageRowKey, Long> threadRevs = new LinkedHashMap<>();
   private final Map<ThreadFollower, Long> followers = new LinkedHashMap<>();
+  private final Set<ThreadFollower> implicitFollowers = new HashSet<>();
 
   MessageDetailBatch(Collection<Draft> drafts, OnlineFilter presence) {
     mentionResolver = new MentionResolver(presence);
@@ -131,6 +141,7 @@ final class MessageDetailBatch {
     mentionResolver.bind(statement);
     MessageRowKey.bind(statement, "answered_rooms", "answered_seqs", referenced);
     statement.setLongs("ending_rooms", roomsNeedingTail, RoomId::value);
+    statement.set("max_implicit_followers", MAX_IMPLICIT_FOLLOWERS);
     files.bind(statement);
   }
 
@@ -160,7 +171,12 @@ final class MessageDetailBatch {
               new MessageRowKey(room, row.getLong(2)), new ReplyTarget(row.getBoolean(3), thread));
         });
     results.next(
-        row -> ends.put(new RoomId(row.getLong(1)), new RoomTail(row.getLong(2), row.getLong(3))));
+        row -> {
+          RoomId room = new RoomId(row.getLong(1));
+          implicitFollowersByRoom.put(
+              room, Arrays.stream((Long[]) row.getArray(4).getArray()).map(UserId::new).toList());
+          return ends.put(room, new RoomTail(row.getLong(2), row.getLong(3)));
+        });
     files.read(results);
   }
 
@@ -227,6 +243,9 @@ final class MessageDetailBatch {
             placement.isShownInRoom() || end == null ? null : end.shownSeq()));
     Long thread = placement.threadSeq();
     long rev = thread == null ? 0 : addReply(completed, thread, draft.keepsThreadUnread());
+    if (thread != null && !placement.countsAsUnread() && !placement.quiet() && !draft.imported()) {
+      addImplicitFollowers(completed, thread);
+    }
     return new Stored(completed, rev, threadFollowers(completed));
   }
 
@@ -308,10 +327,24 @@ final class MessageDetailBatch {
     }
     replies.put(thread, ThreadSummary.withReply(before, reply));
     if (!keepsUnread) {
-      followers.put(new ThreadFollower(thread, reply.userId()), reply.seq());
+      ThreadFollower author = new ThreadFollower(thread, reply.userId());
+      followers.put(author, reply.seq());
+      implicitFollowers.remove(author);
     }
     addFollower(thread, reply.userId());
     return threadRevs.computeIfAbsent(thread, _ -> revs.merge(reply.roomId(), 1L, Long::sum));
+  }
+
+  /** Makes the room's implicit followers follow a thread from this reply on. */
+  private void addImplicitFollowers(Message reply, long threadSeq) {
+    MessageRowKey thread = new MessageRowKey(reply.roomId(), threadSeq);
+    for (UserId member : implicitFollowersByRoom.getOrDefault(reply.roomId(), List.of())) {
+      ThreadFollower follower = new ThreadFollower(thread, member);
+      if (followers.putIfAbsent(follower, reply.seq() - 1) == null) {
+        implicitFollowers.add(follower);
+      }
+      addFollower(thread, member);
+    }
   }
 
   /** Writes all details and commits the transaction. */
@@ -342,6 +375,7 @@ final class MessageDetailBatch {
         "reply_times",
         followers.keySet(),
         f -> Objects.requireNonNull(replies.get(f.thread())).lastAt().toEpochMilli());
+    statement.setFlags("implicit", followers.keySet(), implicitFollowers::contains);
     statement.setLongs("changed_rooms", changed, RoomId::value);
     statement.setLongs("last_revs", changed, revs::get);
     statement.run();

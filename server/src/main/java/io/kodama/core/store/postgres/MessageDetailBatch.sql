@@ -21,9 +21,12 @@ CROSS JOIN LATERAL (
 
 -- name: find_room_tails
 -- For each room: the number of messages that never count as unread, and the newest message in the main timeline.
+-- For a managed room of at most :max_implicit_followers members, also the members.
 SELECT r.room_id,
   coalesce((SELECT skipped FROM message_changes WHERE room_id = r.room_id AND skipped IS NOT NULL ORDER BY seq DESC LIMIT 1), 0),
-  coalesce((SELECT shown_seq FROM message_changes WHERE room_id = r.room_id AND seq = r.last_seq), r.last_seq)
+  coalesce((SELECT shown_seq FROM message_changes WHERE room_id = r.room_id AND seq = r.last_seq), r.last_seq),
+  CASE WHEN r.managed AND r.members_count <= :max_implicit_followers
+    THEN ARRAY(SELECT user_id FROM room_members WHERE room_id = r.room_id AND left_at IS NULL) ELSE '{}' END
 FROM rooms r WHERE r.room_id = ANY (:ending_rooms)
 
 -- name: insert_details
@@ -45,12 +48,14 @@ ON CONFLICT (room_id, seq) DO UPDATE SET rev = excluded.rev, replies = excluded.
 
 -- name: follow_threads
 -- The author of a reply follows the thread regardless of any earlier choice, and has read the earlier replies. The
--- author of the root message follows it from the first reply on, unless that user has chosen otherwise.
+-- author of the root message follows it from the first reply on, unless that user has chosen otherwise. So does an implicit follower.
 -- Runs before the replies are added, so nothing is unread yet. It sets last_reply_ms, which spares the row a second update.
 INSERT INTO thread_followers (user_id, room_id, thread_seq, follows, read_seq, last_reply_ms)
 SELECT user_id, room_id, thread_seq, true, read_seq, last_reply_ms
-FROM unnest(:followers::bigint[], :followed_rooms::bigint[], :followed_threads::bigint[], :read_seqs::bigint[], :reply_times::bigint[])
-  AS d (user_id, room_id, thread_seq, read_seq, last_reply_ms)
+FROM unnest(:followers::bigint[], :followed_rooms::bigint[], :followed_threads::bigint[], :read_seqs::bigint[], :reply_times::bigint[],
+            :implicit::boolean[]) AS d (user_id, room_id, thread_seq, read_seq, last_reply_ms, is_implicit)
+WHERE NOT is_implicit OR (
+  SELECT true FROM thread_followers f WHERE (f.room_id, f.thread_seq, f.user_id) = (d.room_id, d.thread_seq, d.user_id)) IS NULL
 ON CONFLICT (room_id, thread_seq, user_id) DO UPDATE
 SET follows = true, read_seq = greatest(thread_followers.read_seq, excluded.read_seq), last_reply_ms = excluded.last_reply_ms, unread_replies = 0
 WHERE excluded.read_seq > excluded.thread_seq
