@@ -2,6 +2,7 @@ import { type Chat, ChatProvider } from "@kodama/chat";
 import { AvatarContext, Loading, PortalContext } from "@kodama/ui";
 import { directionOf, LanguageProvider, useCurrentLanguage, useT } from "@kodama/ui/i18n";
 import { type ReactNode, Suspense, useState } from "react";
+import { FormBoundary } from "./FormBoundary";
 
 interface Props {
   /** Present while the user is known and signed in. */
@@ -16,7 +17,9 @@ interface Props {
 export function Frame(props: Props) {
   return (
     <LanguageProvider>
-      <TranslatedFrame {...props} />
+      <FormBoundary>
+        <TranslatedFrame {...props} />
+      </FormBoundary>
     </LanguageProvider>
   );
 }
