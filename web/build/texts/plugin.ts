@@ -7,7 +7,8 @@ import { APP_PARTS, findUsage } from "./usage.ts";
 const MODULE_ID = "virtual:texts";
 const json = JSON.stringify;
 const LANGUAGE_EXPORTS = `export const TAGS_BY_PREFIX = ${json(tagsByPrefix())};
-export const RTL_TAGS = ${json(RTL_TAGS)};`;
+export const RTL_TAGS = ${json(RTL_TAGS)};
+export const UNREACHABLE = ${json(Object.fromEntries(TAGS.map((tag) => [tag, textsOf(tag)["error.unreachable"]])))};`;
 
 /**
  * Provides `virtual:texts` with one module per language, which has the selected keys. Serves

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { LoadFailure } from "../embedded/LoadFailure.js";
 import { useKodama } from "./context.js";
 import { useConnection } from "./hooks.js";
 
@@ -16,10 +17,11 @@ export interface ConversationProps {
 
 /** A room's messages, threads and composer. It fills the height of its parent. */
 export function Conversation({ className = "", ...props }: ConversationProps): ReactNode {
-  const { runtime, chat, extensions } = useKodama();
+  const { runtime, loadFailure, chat, extensions } = useKodama();
   const connection = useConnection();
   return (
     <div className={`kodama kodama-conversation ${className}`}>
+      <LoadFailure text={loadFailure} />
       {runtime && (
         <runtime.Frame chat={chat} connection={connection} showsStatus>
           <runtime.ConversationView {...props} extensions={extensions} />

@@ -2,7 +2,8 @@ import type { Chat } from "@kodama/chat";
 import type { Message } from "@kodama/client";
 import { useStableCallback } from "@kodama/ui/browser";
 import { type ComponentType, type ReactNode, useEffect, useMemo, useState } from "react";
-import { KodamaContext, type Runtime } from "./context.js";
+import { useRuntime } from "../embedded/useRuntime.js";
+import { KodamaContext } from "./context.js";
 import type { MessageAction } from "./messageActions.js";
 
 export interface KodamaProviderProps {
@@ -38,15 +39,12 @@ export interface KodamaProviderProps {
  */
 export function KodamaProvider(props: KodamaProviderProps): ReactNode {
   const { baseUrl, tokenUrl, language, messageTypes, messageActions, threads = true } = props;
-  const [runtime, setRuntime] = useState<Runtime>();
+  const { runtime, loadFailure } = useRuntime(language);
   const [session, setSession] = useState<Chat | "signedOut">();
   const tokenFetch = useStableCallback((...request: Parameters<typeof fetch>) =>
     (props.tokenFetch ?? fetch)(...request),
   );
 
-  useEffect(() => {
-    loadRuntime(language).then(setRuntime, reportError);
-  }, [language]);
   useEffect(() => {
     const close = runtime?.connect({ baseUrl, tokenUrl, tokenFetch, threads }, setSession);
     return () => {
@@ -64,13 +62,13 @@ export function KodamaProvider(props: KodamaProviderProps): ReactNode {
   );
   const kodama = useMemo(() => {
     const isSignedOut = session === "signedOut";
-    return { runtime, chat: isSignedOut ? undefined : session, isSignedOut, extensions };
-  }, [runtime, session, extensions]);
+    return {
+      runtime,
+      loadFailure,
+      chat: isSignedOut ? undefined : session,
+      isSignedOut,
+      extensions,
+    };
+  }, [runtime, loadFailure, session, extensions]);
   return <KodamaContext.Provider value={kodama}>{props.children}</KodamaContext.Provider>;
-}
-
-async function loadRuntime(language: string | undefined): Promise<Runtime> {
-  const runtime = await import("../embedded/runtime");
-  await runtime.switchLanguage(language ?? document.documentElement.lang);
-  return runtime;
 }

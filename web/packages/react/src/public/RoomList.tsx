@@ -1,5 +1,6 @@
 import type { Room } from "@kodama/client";
 import type { ReactNode } from "react";
+import { LoadFailure } from "../embedded/LoadFailure.js";
 import { useKodama } from "./context.js";
 import { type RoomQuery, useConnection, useRooms } from "./hooks.js";
 
@@ -18,11 +19,12 @@ export interface RoomListProps {
 
 /** The user's rooms, most recently active first, with their last messages and unread counts. */
 export function RoomList({ className = "", filter, sort, ...props }: RoomListProps): ReactNode {
-  const { runtime, chat } = useKodama();
+  const { runtime, loadFailure, chat } = useKodama();
   const connection = useConnection();
   const rooms = useRooms({ filter, sort });
   return (
     <div className={`kodama kodama-room-list ${className}`}>
+      <LoadFailure text={loadFailure} />
       {runtime && (
         <runtime.Frame chat={chat} connection={connection}>
           <runtime.RoomListView {...props} rooms={rooms} isFiltered={filter !== undefined} />

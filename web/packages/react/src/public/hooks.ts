@@ -1,5 +1,4 @@
 import { byActivity, type Chat, type ChatState, isMuted } from "@kodama/chat";
-import { sendQueueOf } from "@kodama/chat/attachments";
 import {
   type FollowedThread,
   isInRoom,
@@ -21,7 +20,7 @@ import {
 } from "../embedded/replies.js";
 import { useKodama } from "./context.js";
 
-/** `offline` follows a lost connection, which is retried. `signed_out` is final. */
+/** `offline` follows a lost connection or a failed download, which is retried. `signed_out` is final. */
 export type Connection = "connecting" | "online" | "offline" | "signed_out";
 
 /** With either function, all of the user's rooms are loaded. */
@@ -87,12 +86,12 @@ export function useClient(): KodamaClient | undefined {
 }
 
 export function useConnection(): Connection {
-  const { isSignedOut } = useKodama();
+  const { isSignedOut, loadFailure } = useKodama();
   const current = useChatValue(
     ({ connection, wasOnline }): Connection =>
       connection.status === "online" ? "online" : wasOnline ? "offline" : "connecting",
   );
-  return current ?? (isSignedOut ? "signed_out" : "connecting");
+  return current ?? (isSignedOut ? "signed_out" : loadFailure ? "offline" : "connecting");
 }
 
 /** Returns the user's rooms, most recently active first. Empty until they have loaded. */
@@ -147,7 +146,7 @@ export function useUser(userId: string | undefined): User | undefined {
 
 /** Returns a room's newest messages and keeps them current, for a conversation of your own design. */
 export function useTimeline(roomId: string): RoomTimeline {
-  const { chat } = useKodama();
+  const { runtime, chat } = useKodama();
   const [opened, setOpened] = useState<{
     readonly chat: Chat | undefined;
     readonly timeline: Timeline | undefined;
@@ -180,10 +179,10 @@ export function useTimeline(roomId: string): RoomTimeline {
       hasBefore: view?.hasBefore ?? false,
       loadBefore: () => void timeline?.loadBefore(),
       send: (content, options) => {
-        if (!chat) {
+        if (!runtime || !chat) {
           throw new Error("The message was not sent, because the chat is not open.");
         }
-        sendQueueOf(chat).send(roomId, content, options);
+        runtime.sendQueueOf(chat).send(roomId, content, options);
       },
       retry: (clientId) => chat?.client.retry(clientId),
       discard: (clientId) => chat?.client.discard(clientId) ?? false,
@@ -198,5 +197,5 @@ export function useTimeline(roomId: string): RoomTimeline {
         }
       },
     };
-  }, [chat, roomId, timeline, view]);
+  }, [runtime, chat, roomId, timeline, view]);
 }

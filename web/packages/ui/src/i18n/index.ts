@@ -20,7 +20,13 @@ export {
   useLanguage,
   useT,
 } from "./i18n";
-export { applyLanguage, directionOf, LANGUAGE_KEY, matchLanguage } from "./languages";
+export {
+  applyLanguage,
+  directionOf,
+  LANGUAGE_KEY,
+  matchLanguage,
+  unreachableText,
+} from "./languages";
 export { deviceTimeZone, fieldsOf, presetTime, resolveTime } from "./localTime";
 export { isolateName, Sentence } from "./Sentence";
 export { useFormatSize } from "./size";

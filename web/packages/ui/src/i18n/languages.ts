@@ -1,4 +1,4 @@
-import { RTL_TAGS, TAGS_BY_PREFIX } from "virtual:texts";
+import { RTL_TAGS, TAGS_BY_PREFIX, UNREACHABLE } from "virtual:texts";
 import type { Language } from "./format";
 
 /** The local storage key of the user's choice. */
@@ -15,6 +15,11 @@ export function matchLanguage(...tags: readonly (string | null | undefined)[]): 
     }
   }
   return "en";
+}
+
+/** Returns the only text that is available before those of a language have been downloaded. */
+export function unreachableText(chosen: string | null): string {
+  return UNREACHABLE[matchLanguage(chosen, ...navigator.languages)];
 }
 
 export function directionOf(language: Language): "ltr" | "rtl" {

@@ -7,13 +7,15 @@ import {
   useState,
 } from "react";
 import { host } from "../browser/host";
+import { retryLoad } from "../browser/retryLoad";
 import { readStorage, writeStorage } from "../browser/storage";
 import { loadTexts } from "../i18n/i18n";
 import { Unavailable, UnavailableDialog, useFailedLoads } from "./Loading";
 
 const KEY = "kodama.reloaded";
 const RELOAD_COOLDOWN_MS = 60_000;
-const RETRY_DELAY_MS = 3_000;
+/** In another application's page, a failure is most likely an outage until it has lasted this many attempts. */
+const FAILURES_BEFORE_RELOAD = 10;
 
 /**
  * A component that is loaded when it is first rendered. If that fails, it stays suspended and
@@ -91,14 +93,20 @@ async function retry<T>(load: () => Promise<T>): Promise<T> {
   const count = (change: number) =>
     useFailedLoads.setState(({ count }) => ({ count: count + change, needsReload: false }));
   count(1);
-  for (;;) {
-    const loaded = (await isReachable()) && (await load().catch(reload));
-    if (loaded) {
-      count(-1);
-      return loaded;
+  let failures = 0;
+  const loaded = await retryLoad(async () => {
+    if (!(await isReachable())) {
+      throw new TypeError("The server is unreachable.");
     }
-    await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
-  }
+    return load().catch((error: unknown) => {
+      if (!host.isEmbedded || ++failures >= FAILURES_BEFORE_RELOAD) {
+        reload();
+      }
+      throw error;
+    });
+  });
+  count(-1);
+  return loaded;
 }
 
 /** Whether the server of the scripts responds. That of another application is unknown. */
@@ -118,7 +126,7 @@ async function isReachable(): Promise<boolean> {
  * application's page, if it has just been tried, if a form holds text, or if an element such as the
  * call bar has `data-prevents-reload`. Message drafts are stored and survive it.
  */
-function reload(): undefined {
+function reload(): void {
   const fields = document.querySelectorAll<HTMLInputElement>(
     "input:read-write, [role=dialog] textarea",
   );

@@ -238,10 +238,9 @@ export class Uploads {
   /** Runs storage operations in order. Resolves to undefined if storage is unavailable. */
   #write<T>(work: (storage: UploadStorage) => Promise<T>): Promise<T | undefined> {
     const written = this.#written.then(async () => {
-      this.#storage ??= import("./uploadStorage").then(({ openUploadStorage }) =>
-        openUploadStorage(this.#context.client.userId),
-      );
       try {
+        const { openUploadStorage } = await import("./uploadStorage");
+        this.#storage ??= openUploadStorage(this.#context.client.userId);
         const storage = await this.#storage;
         return storage && (await work(storage));
       } catch {

@@ -1,6 +1,6 @@
 import type { Message } from "@kodama/client";
 import { lazyComponent } from "@kodama/ui";
-import { HiddenContext } from "@kodama/ui/browser";
+import { HiddenContext, retryLoad } from "@kodama/ui/browser";
 import { lazy, type ReactNode, Suspense, useContext, useSyncExternalStore } from "react";
 import { useStore } from "zustand";
 import { useChat } from "../../../chat/context";
@@ -17,7 +17,7 @@ const MessageEdit = lazyComponent(async () => ({ default: (await loadRecovery())
 });
 // The user did not ask for the banner, so a failure to load it must not reload the page.
 const UnsentBanner = lazy(async () => ({
-  default: (await loadRecovery().catch(() => undefined))?.UnsentBanner ?? (() => null),
+  default: (await retryLoad(loadRecovery)).UnsentBanner,
 }));
 
 const isRejected = ({ state }: { readonly state: string }) => state === "refused";
