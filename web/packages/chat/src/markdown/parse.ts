@@ -1,5 +1,7 @@
 import type { Mention, User } from "@kodama/client";
+import { RETRY_DELAY_MS } from "@kodama/ui/browser";
 import { useSyncExternalStore } from "react";
+import { hasUsername } from "./hasUsername";
 import { withMentions } from "./mentions";
 import type { Block, Inline, ParsedText, Range } from "./tree";
 
@@ -15,6 +17,7 @@ function hasMarkup(source: string, isNote: boolean): boolean {
 
 let parser: Parser | undefined;
 let loading: Promise<void> | undefined;
+let retryTimer: ReturnType<typeof setTimeout> | undefined;
 const waiting = new Set<() => void>();
 
 /** Loads the parser, which is deferred until a text needs it. */
@@ -27,7 +30,9 @@ export function loadParser(): Promise<void> {
       }
     },
     () => {
-      loading = undefined; // The next text retries.
+      loading = undefined; // The next text retries, or else the timer.
+      clearTimeout(retryTimer);
+      retryTimer = setTimeout(loadParser, RETRY_DELAY_MS);
     },
   );
   return loading;
@@ -134,6 +139,9 @@ export function plainText(
     const user = node.kind === "name" && users?.get(node.userId);
     if (user) {
       return `@${user.displayName}`;
+    }
+    if (node.kind === "name" && !hasUsername({ ...node, username: node.text.slice(1) })) {
+      return "@…";
     }
     return "text" in node
       ? node.text

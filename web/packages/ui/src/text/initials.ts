@@ -4,7 +4,7 @@
  */
 export function initials(name: string): string {
   const words = name
-    .replace(/ \(@.*/, "") // The username that follows an ambiguous name.
+    .replace(/ \([@#].*/, "") // The username or ID that follows an ambiguous name.
     .trim()
     .split(/[\s._-]+/u)
     .filter(Boolean);

@@ -64,3 +64,18 @@ test.each([
   expect(nameOf(state, "aiko")).toBe(shown);
   expect(initials(shown)).toBe("AM");
 });
+
+test("namesakes with generated usernames differ by the end of their IDs", () => {
+  const users = ["1338475", "1338476"].map((id) =>
+    member(id, { username: `user-${id}`, displayName: "Aiko Mori" }),
+  );
+  const state = {
+    ...createChatStore(member(SELF)).getState(),
+    users: new Map(users.map((user) => [user.userId, user])),
+    rooms: new Map([["r1", room()]]),
+    members: new Map([["r1", withMembers(NO_MEMBERS, users, true)]]),
+  };
+
+  expect(nameOf(state, "1338475")).toBe("Aiko Mori (#8475)");
+  expect(initials("Aiko Mori (#8475)")).toBe("AM");
+});

@@ -1,6 +1,7 @@
 import { isGroupMessage, type Room } from "@kodama/client";
 import { currentTranslator, type Translate, useT } from "@kodama/ui/i18n";
 import { useEffect } from "react";
+import { hasUsername } from "../../markdown/hasUsername";
 import type { Chat } from "../chat";
 import { useChat, useChatState } from "../context";
 import type { ChatState } from "./store";
@@ -34,8 +35,8 @@ function namesakesOf(users: ChatState["users"], userId: string): readonly string
 }
 
 /**
- * Returns a user's display name, followed by the username if another user in one of the rooms has the
- * same name. Users that are only known from a search do not count, so searching renames no one.
+ * Returns a user's display name, followed by the username or the end of the ID if another user in one of
+ * the rooms has the same name. Users that are only known from a search do not count, so searching renames no one.
  */
 export function nameOf(
   { users, rooms, members, groupMembers, hiddenUsers }: ChatState,
@@ -52,7 +53,7 @@ export function nameOf(
       ({ roomId, peer }) => peer?.userId === id || groupMembers.get(roomId)?.includes(id),
     );
   return user?.username && namesakesOf(users, userId)?.some((id) => id !== userId && isInRooms(id))
-    ? `${user.displayName} (@${user.username})`
+    ? `${user.displayName} (${hasUsername(user) ? `@${user.username}` : `#${userId.slice(-4)}`})`
     : user?.displayName;
 }
 

@@ -7,7 +7,8 @@ import { NO_MEMBERS, withMembers } from "../../chat/store/members";
 import type { ChatState } from "../../chat/store/store";
 import { createChatStore } from "../../chat/store/store";
 import { groupActions, MENU, SHEET } from "./actionGroups";
-import { type MessageAction, messageActions } from "./messageActions";
+import { messageActions } from "./messageActions";
+import type { OfferedAction } from "./useOfferedActions";
 
 function actionsOf(
   userId: string,
@@ -79,7 +80,7 @@ test.each([SELF, OTHER])(
     const names = actionsOf(author, room({ role: "admin" }), {});
     for (const layout of [MENU, SHEET]) {
       const { common, more, last } = groupActions(
-        names.map((name) => ({ name }) as MessageAction),
+        names.map((name) => ({ name }) as OfferedAction),
         layout,
       );
       expect([common, last].flat(2).length).toBeLessThanOrEqual(10);

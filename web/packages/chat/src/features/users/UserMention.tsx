@@ -1,6 +1,7 @@
 import { cx, userColor } from "@kodama/ui";
 import { useChatState } from "../../chat/context";
 import { nameOf } from "../../chat/store/names";
+import { hasUsername } from "../../markdown/hasUsername";
 import { opensProfile } from "./ProfileButton";
 
 const BUTTON = { role: "button", tabIndex: 0, "aria-haspopup": "dialog" } as const;
@@ -24,13 +25,14 @@ export function UserMention({
   const name = useChatState((state) =>
     userId && state.users.has(userId) ? nameOf(state, userId) : undefined,
   );
+  const isReadable = hasUsername({ userId, username: text.slice(1) });
   return (
     <span
       {...(userId && userColor(userId))}
       {...(userId && name && { ...opensProfile(userId), ...BUTTON })}
       dir="auto"
       translate="no"
-      title={name && text}
+      title={name && isReadable ? text : undefined}
       data-for={name && text}
       className={cx(
         "font-semibold",
@@ -39,7 +41,7 @@ export function UserMention({
         isSelf && "rounded bg-current/10 px-0.5",
       )}
     >
-      {name === undefined ? text : `@${name}`}
+      {name === undefined && isReadable ? text : `@${name ?? "…"}`}
     </span>
   );
 }

@@ -4,6 +4,8 @@ import { useDates, useT } from "@kodama/ui/i18n";
 import type { ReactNode } from "react";
 import { useOnline } from "../../chat/store/names";
 import { InlineText } from "../../content/InlineText";
+import { hasUsername } from "../../markdown/hasUsername";
+import { useIsMarkedGuest } from "./UserBadges";
 import { useMinute } from "./useMinute";
 import { useProfile } from "./useProfile";
 import { isAtWork, localTimeAt, timeAtOffset } from "./workingHours";
@@ -69,6 +71,7 @@ function Facts({
   const t = useT();
   const dates = useDates();
   const now = useMinute();
+  const isGuest = useIsMarkedGuest(user);
   const { status, workingHours: hours, department, username } = user;
   const timeOf = (time: string) => dates.time(new Date(`2000-01-01T${time}`));
   const clock = hours
@@ -84,7 +87,7 @@ function Facts({
         : "presence.deactivated"
       : user.bot
         ? "bot"
-        : user.guest && "guest";
+        : isGuest && "guest";
   return (
     <dl className="mt-4 grid grid-cols-[fit-content(45%)_minmax(0,1fr)] gap-x-5 gap-y-1.5 text-sm">
       {account && <Fact label={t("person.account")}>{t(account)}</Fact>}
@@ -98,7 +101,7 @@ function Facts({
           <bdi translate="no">{department}</bdi>
         </Fact>
       )}
-      {username !== "" && (
+      {hasUsername(user) && (
         <Fact label={t("auth.username")}>
           <bdi translate="no">{`@${username}`}</bdi>
         </Fact>

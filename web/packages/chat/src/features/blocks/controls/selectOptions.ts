@@ -9,6 +9,7 @@ import { nameOfRoom } from "../../../chat/store/names";
 import { byActivity } from "../../../chat/store/rooms";
 import type { ChatState } from "../../../chat/store/store";
 import { useUsers } from "../../../chat/store/useUsers";
+import { hasUsername } from "../../../markdown/hasUsername";
 import type { Control } from "../controlsOf";
 
 /** The numbers listed at once. The search finds the others. */
@@ -78,7 +79,7 @@ async function findUsers(chat: Chat, query: string, signal: AbortSignal) {
     .map(
       ({ userId, displayName, username }): BlockOption => ({
         ...optionOf(userId, displayName),
-        description: { text: `@${username}` },
+        ...(hasUsername({ userId, username }) && { description: { text: `@${username}` } }),
       }),
     );
 }

@@ -3,6 +3,7 @@ import { Avatar, cx } from "@kodama/ui";
 import { type Translate, useT } from "@kodama/ui/i18n";
 import { type Ref, type RefObject, useImperativeHandle, useLayoutEffect, useRef } from "react";
 import { usePlainText } from "../../../content/useSummary";
+import { hasUsername } from "../../../markdown/hasUsername";
 import { EmojiGlyph } from "../../emoji/EmojiGlyph";
 import { shortcutKey } from "../../integrations/bots/botShortcuts";
 import { ShortcutLabel } from "../../integrations/bots/ShortcutLabel";
@@ -221,9 +222,11 @@ function Option({
         {displayName}
       </bdi>
       <UserBadge user={item.who} />
-      <span translate="no" className="max-w-1/2 shrink-0 truncate text-ink-faint">
-        {username}
-      </span>
+      {hasUsername(item.who) && (
+        <span translate="no" className="max-w-1/2 shrink-0 truncate text-ink-faint">
+          {username}
+        </span>
+      )}
       <bdi translate="no" className="min-w-0 flex-1 truncate text-fine text-ink-faint">
         {jobOf(item.who)}
       </bdi>

@@ -38,3 +38,9 @@ test.each([
 ])("%j finds %j", (requested, expected) => {
   expect(names(requested)).toEqual(expected);
 });
+
+test("does not match a generated username", () => {
+  const managed = { userId: "17", username: "user-17", displayName: "Mika" };
+
+  expect(findMentionCandidates("us", [managed], null)).toEqual([]);
+});

@@ -1,5 +1,6 @@
 import type { User } from "@kodama/client";
 import { fold, matchRank, toRomaji } from "@kodama/ui/text";
+import { hasUsername } from "../../../markdown/hasUsername";
 
 /** A mention target: a user, or all members of the room. */
 export type MentionCandidate = User | "all";
@@ -43,7 +44,8 @@ export function findGroupCandidates(
 }
 
 function rankOf(user: User, query: string): number | undefined {
-  const { displayName, username, reading = "" } = user;
+  const { displayName, reading = "" } = user;
+  const username = hasUsername(user) ? user.username : "";
   const direct = [displayName, username, reading].map((name) => matchRank(name, query));
   // Drops the incomplete syllable that an IME leaves after kana, as in たn.
   const sound = toRomaji(fold(query).replace(/(?<=[ぁ-ゖー])[a-z]+$/, ""));

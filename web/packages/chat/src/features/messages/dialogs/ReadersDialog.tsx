@@ -4,6 +4,7 @@ import { useT } from "@kodama/ui/i18n";
 import { LoadMore, usePages } from "@kodama/ui/requests";
 import { useCallback, useState } from "react";
 import { useChat } from "../../../chat/context";
+import { hasUsername } from "../../../markdown/hasUsername";
 import type { MessageDialogProps } from "./openDialog";
 import { UserItem } from "./UserItem";
 
@@ -83,10 +84,12 @@ function Readers({
       <ul aria-label={t(`readers.${state}`)}>
         {pages.items.map((user) => (
           <UserItem key={user.userId} user={user}>
-            <bdi
-              translate="no"
-              className="truncate text-fine text-ink-faint"
-            >{`@${user.username}`}</bdi>
+            {hasUsername(user) && (
+              <bdi
+                translate="no"
+                className="truncate text-fine text-ink-faint"
+              >{`@${user.username}`}</bdi>
+            )}
           </UserItem>
         ))}
       </ul>
