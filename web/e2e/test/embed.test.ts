@@ -275,6 +275,25 @@ test("without a room, the widget lists the user's rooms and reports the unread c
   await room.getByRole("list", { name: "Conversations" }).waitFor();
 });
 
+test("the widget reports a reply in a thread, and links to it", async () => {
+  const server = sharedServer.url;
+  const [ann, ken] = await Promise.all([account(server, "Ann"), account(server, "Ken")]);
+  const { roomId } = await direct(ann, ken);
+  await sendMany(server, ken, roomId, ["Is it in stock?"]);
+  const { page, room } = await openWidget(roomId, ken.token);
+  await room.getByRole("log").getByText("Is it in stock?").waitFor();
+
+  await ann.api.sendMessage(roomId, {
+    clientId: crypto.randomUUID(),
+    content: "Yes",
+    threadSeq: 1,
+  });
+
+  await expect.poll(() => page.title()).toBe("1");
+  await room.getByRole("link", { name: /^1 new reply/ }).click();
+  await expect.poll(() => page.title()).toBe("0");
+});
+
 test("the widget finds a managed room by its external ID", async () => {
   const server = sharedServer.url;
   const ken = await account(server, "Ken");

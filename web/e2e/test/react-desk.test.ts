@@ -187,7 +187,7 @@ test("the host's form is unaffected, and managed users appear by their display n
   await button(page, "Save").click();
   await openMenu(page, "there");
   await page.getByRole("menuitem", { name: "Make a task" }).click();
-  await page.getByRole("dialog").getByText("Sam Ito", { exact: true }).click();
+  await page.getByRole("dialog").getByRole("checkbox", { name: "Mika" }).check();
   await expectNoInternalNames();
   expect(
     await page.evaluate("[...document.forms.host.elements].map((it) => it.localName)"),
@@ -211,6 +211,8 @@ test("the components recover from failed downloads of their code and texts", asy
   );
   await page.getByRole("alert").getByText("The server cannot be reached").first().waitFor();
 
+  failing = /\/en-/;
+  await page.waitForEvent("requestfailed", (request) => failing.test(request.url()));
   failing = /ConversationView-/;
   await page.getByRole("alert").getByText("This could not be loaded").first().waitFor();
   failing = /^$/;
