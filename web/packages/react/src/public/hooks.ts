@@ -11,6 +11,7 @@ import {
   type User,
 } from "@kodama/client";
 import { useEffect, useMemo, useState, useSyncExternalStore } from "react";
+import { useShallow } from "zustand/react/shallow";
 import {
   byLatestActivity,
   byRoom,
@@ -109,10 +110,12 @@ export function useRooms({ filter, sort }: RoomQuery = {}): readonly Room[] {
     () => (rooms ? byLatestActivity(byActivity(rooms), threads) : []),
     [rooms, threads],
   );
-  return useMemo(() => {
-    const matching = filter ? all.filter((room) => filter(room)) : all;
+  // Inline functions change with each render, but the result stays the same array.
+  const select = useShallow((rooms: readonly Room[]) => {
+    const matching = filter ? rooms.filter((room) => filter(room)) : rooms;
     return sort ? matching.toSorted(sort) : matching;
-  }, [all, filter, sort]);
+  });
+  return select(all);
 }
 
 /** Returns the number of unread messages and thread replies in one room, or in all rooms that are not muted. */
@@ -189,9 +192,10 @@ export function useTimeline(roomId: string): RoomTimeline {
       markRead: () => {
         const last = messages.at(-1);
         if (chat && last) {
+          const { readSeq = 0, unreadThreads } = chat.store.getState().rooms.get(roomId) ?? {};
           chat.reads.room(roomId, last.seq);
           // The server reports the unread thread of a live reply only a moment later.
-          if (last.threadSeq || chat.store.getState().rooms.get(roomId)?.unreadThreads) {
+          if (unreadThreads || (last.threadSeq && last.seq > readSeq)) {
             markRepliesRead(chat, roomId, last.seq);
           }
         }
