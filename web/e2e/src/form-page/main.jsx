@@ -30,7 +30,7 @@ function Desk() {
   return (
     <form id="host" onSubmit={record} onChange={record} onInput={record} onReset={record}>
       <input name="order" aria-label="Order" required />
-      <output>{useUnreadCount()} unread</output>
+      <output>{`${useUnreadCount()} unread`}</output>
       {room && <Hooks />}
       <main>
         <RoomList
