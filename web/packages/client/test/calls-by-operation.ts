@@ -154,8 +154,10 @@ export const CALLS: Record<string, (api: Api, body: never) => Promise<unknown>> 
   putMember: (api, { role }: { role: "member" }) => api.putMember("5", "1", role),
   listMessages: (api) => api.messages("5"),
   getMessage: (api) => api.changes.message("5", 12),
-  editMessage: (api, { content, rev }: { content: string; rev: number }) =>
-    api.changes.edit("5", 12, content, rev),
+  editMessage: (api, body: { content: string; rev: number; data?: Record<string, unknown> }) =>
+    body.data
+      ? api.changes.replaceData("5", 12, { data: body.data })
+      : api.changes.edit("5", 12, body.content, body.rev),
   listVoters: (api) => api.changes.voters("5", 12, 1),
   listReactions: (api) => api.changes.reactions("5", 12, { reaction: "👍" }),
   listPins: (api) => api.changes.pins("5"),
@@ -217,6 +219,7 @@ export const CALLS: Record<string, (api: Api, body: never) => Promise<unknown>> 
     api.admin.sendEvents(events),
   listIdentitiesOfUser: (api) => api.admin.identities("1"),
   listAllRooms: (api) => api.admin.rooms.list({ state: "ownerless" }),
+  getAdminRoom: (api) => api.admin.rooms.get("5"),
   changeKeptRoom: (api, body: Parameters<Api["admin"]["rooms"]["change"]>[1]) =>
     api.admin.rooms.change("5", body),
   listDefaultChannels: (api) => api.admin.rooms.defaultChannels(),

@@ -1,5 +1,6 @@
 package io.kodama.app;
 
+import io.kodama.core.api.MessageChangeRoutes;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.intake.GatedDrafts;
@@ -35,6 +36,7 @@ import io.kodama.feature.polls.PollsFeature;
 import io.kodama.feature.reactions.ReactionsFeature;
 import io.kodama.feature.readreceipts.ReadReceiptsFeature;
 import io.kodama.feature.requests.RequestsFeature;
+import io.kodama.feature.rooms.RoomAdminService;
 import io.kodama.feature.rooms.RoomsFeature;
 import io.kodama.feature.saved.SavedMessagesFeature;
 import io.kodama.feature.scheduled.DaysOffSettings;
@@ -75,6 +77,8 @@ public final class Features {
       List.of(
           ImportExportService.USER_MAPPING,
           RoomPolicy.MEMBERS_MANAGE,
+          RoomAdminService.EXPECTED_DATA,
+          MessageChangeRoutes.REPLACE_DATA,
           ScheduledMessagesFeature.REPEAT,
           GatedDrafts.REQUESTS,
           GatedDrafts.NOTES,
