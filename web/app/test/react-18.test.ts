@@ -7,7 +7,7 @@ const EMBEDDED = SOURCES.filter(({ workspace }) => workspace !== "app");
 const NEEDS_REACT_19: Record<string, RegExp> = {
   "a new export":
     /\b(?:use|useEffectEvent|useActionState|useOptimistic|useFormStatus|Activity|ViewTransition)\b[^;"]*\} from "react(?:-dom)?"/,
-  "a context as its own provider": /(?:<|createElement\()\w+Context[\s,]/,
+  "a context as its own provider": /<\w+Context\s+value=|createElement\(\w+Context,/,
   "`ref` as a property of a component": /<[A-Z]\w*\s(?:[^<>]|=>)*?(?<![\w-])ref=/,
   "a boolean `inert`": /\sinert(?:=\{|\s*\/?>)/,
 };
