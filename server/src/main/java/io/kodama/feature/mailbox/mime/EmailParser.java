@@ -81,7 +81,7 @@ public final class EmailParser {
 
   private void visit(MimePart part, Role role, int depth) throws IOException {
     String type = part.type();
-    isDamaged |= !part.hasAllHeaders();
+    isDamaged |= !part.isIntact();
     if (depth > MAX_DEPTH) {
       isDamaged = true;
     } else if (type.startsWith("multipart/")) {

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.eclipse.angus.mail.util.BASE64DecoderStream;
 import org.eclipse.angus.mail.util.QPDecoderStream;
-import org.eclipse.angus.mail.util.UUDecoderStream;
 
 /** An email or one of its parts (RFC 2045 and 2046). The body stays in the file. */
 final class MimePart {
@@ -48,8 +47,10 @@ final class MimePart {
     return headers;
   }
 
-  boolean hasAllHeaders() {
-    return hasAllHeaders;
+  /** Returns whether the header and the transfer encoding are understood. */
+  boolean isIntact() {
+    return hasAllHeaders
+        && (!isEncoded() || encoding.equals("base64") || encoding.equals("quoted-printable"));
   }
 
   /** Returns the media type. An invalid one counts as plain text (RFC 2045, 5.2). */
@@ -83,7 +84,7 @@ final class MimePart {
     return switch (encoding) {
       case "base64" -> new BASE64DecoderStream(body.open(), true);
       case "quoted-printable" -> new QPDecoderStream(body.open());
-      case "uuencode", "x-uuencode", "x-uue" -> new UUDecoderStream(body.open(), true, true);
+
       default -> body.open();
     };
   }

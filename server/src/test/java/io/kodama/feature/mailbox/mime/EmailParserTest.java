@@ -37,7 +37,7 @@ class EmailParserTest extends EmailFiles {
                   multipart("related", HTML + "\n<b>Rich</b><img src=cid:1>", IMAGE)),
               "Content-Disposition: attachment; filename*=utf-8''%61.txt\n"
                   + "Content-Transfer-Encoding: quoted-printable\n\na=3D=\nb\n",
-              "Content-Transfer-Encoding: uuencode\n\nbegin 644 a\n#0V%T\n`\nend",
+              "\nFooter",
               FORWARDED);
 
   private static byte[] read(EmailAttachment attachment) throws IOException {
@@ -55,7 +55,7 @@ class EmailParserTest extends EmailFiles {
             """
             **Rich**
 
-            Cat
+            Footer
 
             From: bob@b.example
             Subject: Re: Plan
@@ -184,6 +184,7 @@ class EmailParserTest extends EmailFiles {
 
   @ParameterizedTest
   @CsvSource({
+    "Content-Transfer-Encoding: x-unknown¶¶Text",
     "Content-Type: multipart/mixed¶¶Text",
     "Content-Type: multipart/mixed; boundary=b¶¶Text",
     "Content-Type: multipart/mixed; boundary=b¶¶--b¶¶Text"
