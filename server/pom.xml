@@ -332,7 +332,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- byte order marks -->
+    <!-- byte order marks and bounded streams -->
     <dependency>
       <groupId>commons-io</groupId>
       <artifactId>commons-io</artifactId>
@@ -640,6 +640,11 @@
             <kodama.test.jar>${project.build.directory}/kodama.jar</kodama.test.jar>
             <kodama.test.preview-seconds>60</kodama.test.preview-seconds>
             <kodama.test.unthrottled-index>${unthrottled.index}</kodama.test.unthrottled-index>
+            <!-- as in MimeProperties -->
+            <mail.mime.parameters.strict>false</mail.mime.parameters.strict>
+            <mail.mime.contentdisposition.strict>false</mail.mime.contentdisposition.strict>
+            <mail.mime.decodetext.strict>false</mail.mime.decodetext.strict>
+            <mail.mime.base64.ignoreerrors>true</mail.mime.base64.ignoreerrors>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -6,6 +6,7 @@ import io.kodama.core.store.Actor;
 import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.LogFormat;
 import io.kodama.platform.config.PasswordRedactor;
+import io.kodama.platform.mail.MimeProperties;
 import io.kodama.platform.runtime.CarrierThreads;
 import io.kodama.platform.runtime.HostResolver;
 import io.kodama.platform.runtime.StartupException;
@@ -82,6 +83,7 @@ public final class Main implements Runnable {
 
   public static void main(String[] args) {
     CarrierThreads.configure(System.getProperties());
+    MimeProperties.configure(System.getProperties());
     HostResolver.shortenCacheTtls();
     Logging.configure(LogFormat.TEXT); // until the configuration is loaded
     System.exit(commandLine(commandsFor(args)).execute(args));

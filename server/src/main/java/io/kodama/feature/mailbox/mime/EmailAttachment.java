@@ -1,10 +1,11 @@
 package io.kodama.feature.mailbox.mime;
 
+import jakarta.mail.internet.MimePartDataSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
 
-/** A file within an email. It can be read while the email's file exists. Thread-safe. */
+/** A file within an email. It can be read until the email is closed. */
 public final class EmailAttachment {
 
   private static final Map<String, String> DEFAULT_NAMES =
@@ -38,6 +39,6 @@ public final class EmailAttachment {
 
   /** Opens the decoded content. Malformed content is decoded as far as possible. */
   public InputStream open() throws IOException {
-    return part.open();
+    return new MimePartDataSource(part).getInputStream();
   }
 }

@@ -45,6 +45,7 @@ public record EmailContent(List<String> texts, boolean isCut) {
       Pattern.compile("(?i)[a-z0-9][\\w.+-]*+(?<![.-])@[a-z0-9-]++\\.[a-z0-9.-]*[a-z0-9]");
 
   private static final Pattern UNUSUAL_IN_ADDRESS = Pattern.compile("[^!-~]|[`\\\\]");
+  private static final Pattern BLANK_LINES = Pattern.compile("^\n(?:[> ]*+\n)*+");
   private static final Pattern ADDRESS_LIKE = Pattern.compile("[@＠﹫✉]");
 
   /**
@@ -86,7 +87,8 @@ public record EmailContent(List<String> texts, boolean isCut) {
   /** Keeps the rest of a divided line within the quote. */
   private static String continuation(String rest) {
     if (rest.startsWith("\n")) {
-      return rest.substring(1);
+      // A blank line cannot start a quote.
+      return BLANK_LINES.matcher(rest).replaceFirst("");
     }
     return rest.isEmpty() ? "" : "> " + PIN + rest;
   }

@@ -1,16 +1,16 @@
 package io.kodama.feature.mailbox.mime;
 
 import io.kodama.model.CodePoints;
+import jakarta.mail.MessagingException;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.InternetHeaders;
+import jakarta.mail.internet.MimeUtility;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.io.UnsupportedEncodingException;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -31,6 +31,15 @@ public final class EmailHeaders {
   private static final Pattern ADDRESS =
       Pattern.compile("(?<!%1$s)%1$s++@%1$s++".formatted("[^\\s\\p{Cntrl}<>()@,;:\"]"));
   private static final Pattern DISPLAY_NAME = Pattern.compile("\"(?:\\\\.|[^\"])*+\"?");
+
+  /**
+   * Exchange splits a Japanese character between two words, which Angus Mail decodes separately.
+   */
+  private static final Pattern ADJACENT_WORDS =
+      Pattern.compile("(?i)(=\\?[\\w-]++\\?B\\?)(?:(?:[a-z0-9+/]{4})++=?\\?=\\s++\\1)++");
+
+  private static final Pattern SEAM = Pattern.compile("=?\\?=\\s++=\\?[\\w-]++\\?[Bb]\\?");
+
   private static final Pattern MAIL_SYSTEM =
       Pattern.compile("(?i)(?:mailer-daemon|post_?master)(?:@.*)?");
   private static final Set<String> AUTO_REPLY_FIELDS =
@@ -43,38 +52,29 @@ public final class EmailHeaders {
    */
   public record Sender(String name, String address) {}
 
-  /** By lower-case name, unfolded and with one character for each byte. */
-  private final Map<String, List<String>> fields = new HashMap<>();
+  private final InternetHeaders fields;
 
-  EmailHeaders(List<StringBuilder> lines) {
-    for (StringBuilder line : lines) {
-      int colon = line.indexOf(":");
-      if (colon > 0) {
-        fields
-            .computeIfAbsent(key(line.substring(0, colon).trim()), _ -> new ArrayList<>())
-            .add(line.substring(colon + 1).replaceFirst("^[ \t]++", "").stripTrailing());
-      }
-    }
+  EmailHeaders(InternetHeaders fields) {
+    this.fields = fields;
   }
 
   /** Parses a header without its body. No content makes it fail. */
   public static EmailHeaders parse(byte[] header) {
-    try (var lines = new LineScanner(new ByteArrayInputStream(header), 0)) {
-      return HeaderBlock.read(lines).headers();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    try {
+      return new EmailHeaders(new MimeReader().readHeaders(new ByteArrayInputStream(header)));
+    } catch (IOException | MessagingException e) {
+      throw new IllegalStateException("cannot read a byte array", e);
     }
   }
 
   /** Returns the decoded values of a field, from the top. */
   public List<String> all(String name) {
-    String charset = charset();
-    return values(name).map(raw -> EncodedWords.decode(limit(raw), charset)).toList();
+    return values(name).map(EmailHeaders::decode).toList();
   }
 
   /** Returns the decoded value of the topmost field of this name. */
   public Optional<String> first(String name) {
-    return raw(name).map(this::decode);
+    return raw(name).map(EmailHeaders::decode);
   }
 
   /** Returns the Message-ID without its angle brackets. */
@@ -111,10 +111,10 @@ public final class EmailHeaders {
           .filter(sender -> sender.getAddress().contains("@"))
           .findFirst()
           .or(() -> senders.stream().findFirst())
-          .map(sender -> new Sender(displayName(from, sender), unencoded(sender.getAddress())))
+          .map(sender -> new Sender(displayName(from, sender), sender.getAddress()))
           .orElse(new Sender("", ""));
     } catch (AddressException e) {
-      return new Sender("", unencoded(from));
+      return new Sender("", from);
     }
   }
 
@@ -137,11 +137,11 @@ public final class EmailHeaders {
   /** Returns whether this is a bounce, a vacation reply or other generated email (RFC 3834). */
   public boolean isAutomatic() {
     Sender sender = sender();
-    return !Set.of("", "no").contains(field("Auto-Submitted").value())
-        || field("Precedence").value().equals("auto_reply")
-        || field("Content-Type").value().equals("multipart/report")
+    return !Set.of("", "no").contains(keyword("Auto-Submitted"))
+        || keyword("Precedence").equals("auto_reply")
+        || keyword("Content-Type").equals("multipart/report")
         || raw("Return-Path").filter("<>"::equals).isPresent()
-        || AUTO_REPLY_FIELDS.stream().anyMatch(fields::containsKey)
+        || AUTO_REPLY_FIELDS.stream().anyMatch(name -> raw(name).isPresent())
         || MAIL_SYSTEM
             .matcher(sender.address().isEmpty() ? sender.name() : sender.address())
             .matches();
@@ -151,12 +151,15 @@ public final class EmailHeaders {
     return values(name).findFirst();
   }
 
-  MimeField field(String name) {
-    return MimeField.parse(raw(name).orElse(""));
+  /** Returns the first word of a field in lower case, or an empty string. */
+  String keyword(String name) {
+    return raw(name).orElse("").split("[;\\s(]", 2)[0].toLowerCase(Locale.ROOT);
   }
 
   private Stream<String> values(String name) {
-    return fields.getOrDefault(key(name), List.of()).stream();
+    return Stream.ofNullable(fields.getHeader(name))
+        .flatMap(Stream::of)
+        .map(raw -> MimeUtility.unfold(raw).strip());
   }
 
   private List<String> ids(String name) {
@@ -173,23 +176,19 @@ public final class EmailHeaders {
         .toList();
   }
 
-  private String decode(String raw) {
-    return EncodedWords.decode(limit(raw), charset());
-  }
-
-  private String charset() {
-    return field("Content-Type").raw("charset");
-  }
-
-  private static String unencoded(String raw) {
-    return EncodedWords.unencoded(raw, "");
+  /** Decodes encoded words (RFC 2047), unless their charset is unknown. */
+  static String decode(String raw) {
+    try {
+      return MimeUtility.decodeText(
+          ADJACENT_WORDS
+              .matcher(limit(raw))
+              .replaceAll(words -> SEAM.matcher(words.group()).replaceAll("")));
+    } catch (UnsupportedEncodingException unknown) {
+      return limit(raw);
+    }
   }
 
   private static String limit(String raw) {
     return CodePoints.truncate(raw, MAX_TEXT_LENGTH);
-  }
-
-  private static String key(String name) {
-    return name.toLowerCase(Locale.ROOT);
   }
 }

@@ -1,12 +1,17 @@
 package io.kodama.feature.mailbox.mime;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.kodama.model.VisibleText;
 import io.kodama.platform.html.BoundedHtml;
 import io.kodama.platform.html.HtmlTooLargeException;
 import io.kodama.platform.html.PlainTextLine;
+import jakarta.mail.MessagingException;
+import jakarta.mail.internet.MimePartDataSource;
+import jakarta.mail.internet.MimeUtility;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +23,6 @@ import java.util.stream.Stream;
 /** Parses an email in bounded memory and linear time. No content makes it fail. */
 public final class EmailParser {
 
-  private static final int MAX_PARTS = 500;
   private static final int MAX_DEPTH = 12;
 
   /** For all texts together. HTML is large, especially with embedded images. */
@@ -34,6 +38,12 @@ public final class EmailParser {
           "message/global-delivery-status",
           "message/disposition-notification",
           "message/feedback-report");
+
+  private static final Charset ISO_2022_JP = Charset.forName("x-windows-iso2022jp");
+  private static final Charset EUC_JP = Charset.forName("EUC-JP");
+
+  private static final Set<String> IDENTITY_ENCODINGS = Set.of("7bit", "8bit", "binary");
+  private static final Set<String> DECODED_ENCODINGS = Set.of("base64", "quoted-printable");
 
   private static final Set<String> SIGNATURE_TYPES =
       Set.of(
@@ -51,46 +61,70 @@ public final class EmailParser {
     FILES
   }
 
+  private final MimeReader reader;
   private final EmailHeaders headers;
   private final List<String> texts = new ArrayList<>();
   private final List<EmailAttachment> attachments = new ArrayList<>();
-  private int partsLeft = MAX_PARTS;
+
   private int textBytesLeft = MAX_TEXT_BYTES;
   private boolean isShortened;
   private boolean isDamaged;
 
-  private EmailParser(EmailHeaders headers) {
+  private EmailParser(MimeReader reader, EmailHeaders headers) {
+    this.reader = reader;
     this.headers = headers;
   }
 
   /**
-   * @param eml an email, or only its header. It must exist until the attachments have been read.
+   * @param eml an email, or only its header. It stays open until the result is closed.
    * @throws IOException if the file cannot be read
    */
   public static ReceivedEmail parse(Path eml) throws IOException {
-    MimePart email = MimePart.read(new FileRange(eml, 0, Files.size(eml)), "text/plain");
-    var parser = new EmailParser(email.headers());
-    parser.visit(email, Role.BODY, 0);
-    return new ReceivedEmail(
-        email.headers(),
-        String.join("\n\n", parser.texts),
-        parser.isShortened,
-        parser.isDamaged,
-        List.copyOf(parser.attachments));
+    var file = new EmailFile(eml);
+    try {
+      var reader = new MimeReader();
+      MimePart email = reader.read(file);
+      var parser = new EmailParser(reader, email.headers());
+      parser.visit(email, Role.BODY, 0);
+      return new ReceivedEmail(
+          email.headers(),
+          String.join("\n\n", parser.texts),
+          parser.isShortened,
+          parser.isDamaged || !reader.isComplete() || isMisdecoded(email.headers().subject()),
+          List.copyOf(parser.attachments),
+          file);
+    } catch (IOException | MessagingException e) {
+      file.close();
+      throw new IOException("cannot read " + eml, e);
+    }
   }
 
   private void visit(MimePart part, Role role, int depth) throws IOException {
-    String type = part.type();
-    isDamaged |= !part.isIntact();
-    if (depth > MAX_DEPTH) {
+    try {
+      String encoding = part.encoding();
+      if (depth <= MAX_DEPTH
+          && (IDENTITY_ENCODINGS.contains(encoding) || DECODED_ENCODINGS.contains(encoding))) {
+        visitByType(part, role, depth);
+      } else {
+        isDamaged = true;
+      }
+    } catch (MessagingException malformed) {
       isDamaged = true;
-    } else if (type.startsWith("multipart/")) {
+    }
+  }
+
+  private void visitByType(MimePart part, Role role, int depth)
+      throws IOException, MessagingException {
+    String type = part.type();
+    if (type.startsWith("multipart/")) {
       visitMultipart(part, role, depth + 1);
     } else if (type.equals("message/rfc822") || type.equals("message/global")) {
       attach(part, role);
       // A bounce returns an email that its recipient already knows.
-      if (role != Role.FILES && !part.isEncoded() && !headers.isAutomatic()) {
-        visitForwarded(MimePart.read(part.body(), "text/plain"), depth + 1);
+      if (role != Role.FILES
+          && IDENTITY_ENCODINGS.contains(part.encoding())
+          && !headers.isAutomatic()) {
+        visitForwarded(reader.read(part.getRawInputStream()), depth + 1);
       }
     } else if (isText(part) && part.fileName().isEmpty()) {
       addText(part, role);
@@ -105,29 +139,22 @@ public final class EmailParser {
 
   private static boolean isText(MimePart part) {
     return (part.type().equals("text/html") || PLAIN_TYPES.contains(part.type()))
-        && !part.isAttachment();
+        && !part.headers().keyword("Content-Disposition").equals("attachment");
   }
 
   private void visitMultipart(MimePart multipart, Role role, int depth) throws IOException {
-    MimePart.Children children = multipart.split(partsLeft);
-    isDamaged |= !children.isComplete();
-    partsLeft -= children.ranges().size();
-    if (children.ranges().isEmpty()) {
-      isDamaged = true;
+    List<MimePart> parts = reader.split(multipart);
+    if (parts.isEmpty()) {
       addText(multipart, role);
-      return;
     }
-    String type = multipart.type();
-    String defaultType = type.equals("multipart/digest") ? "message/rfc822" : "text/plain";
     // The last alternative is the richest.
-    boolean isChoice = type.equals("multipart/alternative");
+    boolean isChoice = multipart.type().equals("multipart/alternative");
     int before = texts.size();
-    for (FileRange range : isChoice ? children.ranges().reversed() : children.ranges()) {
-      MimePart child = MimePart.read(range, defaultType);
+    for (MimePart part : isChoice ? parts.reversed() : parts) {
       if (!isChoice || texts.size() == before) {
-        visit(child, role, depth);
+        visit(part, role, depth);
       } else if (role != Role.FORWARDED) {
-        visit(child, Role.FILES, depth);
+        visit(part, Role.FILES, depth);
       }
     }
   }
@@ -174,15 +201,31 @@ public final class EmailParser {
   }
 
   private String readText(MimePart part, int maxBytes) throws IOException {
-    try (InputStream in = part.open()) {
+    try (InputStream in = new MimePartDataSource(part).getInputStream()) {
       byte[] bytes = in.readNBytes(Math.min(maxBytes, textBytesLeft));
       textBytesLeft -= bytes.length;
       isShortened |= in.read() >= 0;
-      String text = MailCharsets.decode(bytes, part.parameter("charset"));
-      isDamaged |= !MailCharsets.isValid(text);
-      boolean isBinary = !MailCharsets.isValid(text) && text.contains("\0\0");
-      return isBinary ? "" : UntrustedText.clean(text);
+      String charset = MimeUtility.javaCharset(part.parameter("charset"));
+      String text = decode(bytes, Charset.forName(charset, UTF_8));
+      isDamaged |= isMisdecoded(text);
+      return text.contains("\0\0") ? "" : UntrustedText.clean(text);
     }
+  }
+
+  /**
+   * Bounces from au label EUC-JP or UTF-8 as ISO-2022-JP, and those from Domino omit that label.
+   */
+  private static String decode(byte[] bytes, Charset declared) {
+    return Stream.of(declared, UTF_8, ISO_2022_JP, EUC_JP)
+        .map(charset -> new String(bytes, charset))
+        .filter(text -> !isMisdecoded(text))
+        .findFirst()
+        .orElseGet(() -> new String(bytes, declared));
+  }
+
+  /** An escape character is left if JIS text has the wrong label. */
+  private static boolean isMisdecoded(String text) {
+    return text.contains("\uFFFD") || text.contains("\u001B") || text.contains("\0\0");
   }
 
   private String convertHtml(String html) {

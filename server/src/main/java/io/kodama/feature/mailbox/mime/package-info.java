@@ -5,9 +5,8 @@
  * to Markdown and shortens the quoted history. {@link io.kodama.feature.mailbox.mime.EmailContent}
  * adds the sender and the subject.
  *
- * <p>Angus Mail decodes transfer encodings and addresses. Its {@code MimeMessage} is not used: it
- * limits neither headers nor parts, and only JVM-wide properties, which outgoing email shares, make
- * it accept common violations of the standard.
+ * <p>Angus Mail parses and decodes, with {@link io.kodama.platform.mail.MimeProperties} and the
+ * charsets of {@code META-INF/javamail.charset.map}.
  */
 @NullMarked
 package io.kodama.feature.mailbox.mime;

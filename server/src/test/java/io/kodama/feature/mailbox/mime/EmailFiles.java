@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Parses the emails that a test writes. */
@@ -18,9 +20,19 @@ abstract class EmailFiles {
   static final String HTML = "Content-Type: text/html; charset=utf-8\n";
 
   @TempDir Path directory;
+  private @Nullable ReceivedEmail last;
 
   ReceivedEmail parse(byte[] source) throws IOException {
-    return EmailParser.parse(Files.write(directory.resolve("email.eml"), source));
+    closeLast();
+    last = EmailParser.parse(Files.write(directory.resolve("email.eml"), source));
+    return last;
+  }
+
+  @AfterEach
+  void closeLast() throws IOException {
+    if (last != null) {
+      last.close();
+    }
   }
 
   /** Sends the lines with CRLF, as a mail server does. */

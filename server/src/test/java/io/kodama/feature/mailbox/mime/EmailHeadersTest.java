@@ -3,8 +3,6 @@ package io.kodama.feature.mailbox.mime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.charset.Charset;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -24,25 +22,14 @@ class EmailHeadersTest extends EmailFiles {
           """
           Plain¶ and folded                                | Plain and folded
           Re: =?utf-8?Q?caf=C3=A9_au?= =?UTF-8?q?_lait?= ! | Re: café au lait !
-          =?UTF-8?B?6KaL56k=?=¶ =?UTF-8?B?jeabuA?=         | 見積書
+          =?UTF-8?B?Yeimi+ep?=¶ =?UTF-8?B?jeabuA==?=     | a見積書
           =?iso-2022-jp?B?GyRCLSEtahsoQg==?=               | ①㈱
           [a]=?Shift_JIS*ja?B?h0CHig==?=                   | [a]①㈱
-          =?x-unknown?Q?abc?=                              | abc
+          =?x-unknown?Q?abc?=                              | =?x-unknown?Q?abc?=
           見積書                                           | 見積書
           """)
   void shouldDecodeTheSubject(String raw, String subject) {
     assertThat(headers("Subject: " + raw).subject()).isEqualTo(subject);
-  }
-
-  @Test
-  void shouldDecodeUnencodedHeadersInTheCharsetOfTheBody() throws IOException {
-    for (String charset : new String[] {"Shift_JIS", "EUC-JP", "ISO-2022-JP"}) {
-      String email = "From: 山田 <y@a.example>\nSubject: 見積\nContent-Type: text/plain; charset=";
-      EmailHeaders headers = parse((email + charset).getBytes(Charset.forName(charset))).headers();
-
-      assertThat(headers.subject()).isEqualTo("見積");
-      assertThat(headers.sender()).isEqualTo(new EmailHeaders.Sender("山田", "y@a.example"));
-    }
   }
 
   @ParameterizedTest

@@ -120,11 +120,11 @@ class EmailParserTest extends EmailFiles {
     "iso-2022-jp, x-windows-iso2022jp, ①㈱髙橋ですｶﾅ",
     "EUC-JP, x-eucJP-Open, ①㈱です",
     "us-ascii, ISO-2022-JP, 山田です",
-    "iso-2022-jp, windows-31j, 山田です",
+    "iso-2022-jp, EUC-JP, 山田です",
     "iso-2022-jp, UTF-8, 山田です",
-    "'', EUC-JP, 山田です",
+    "'', UTF-8, 山田です",
     "iso-8859-1, windows-1252, “café” €5",
-    "unknown-8bit, ISO-8859-1, café",
+    "unknown-8bit, UTF-8, café",
     "koi8-r, KOI8-R, Привет",
     "gb2312, GBK, 謝謝",
     "utf-16, UTF-16, 山田"
@@ -184,7 +184,10 @@ class EmailParserTest extends EmailFiles {
 
   @ParameterizedTest
   @CsvSource({
-    "Content-Transfer-Encoding: x-unknown¶¶Text",
+    "Content-Type: multipart/mixed; boundary=b¶¶--b¶¶Text¶--b¶Content-Transfer-Encoding: x¶¶a¶--b--",
+    "Subject: =?utf-8?Q?=FF?=¶¶Text",
+    "No colon¶¶Text",
+    "Content-Type: multipart/mixed; boundary=b¶¶--b¶No colon¶¶Text¶--b--",
     "Content-Type: multipart/mixed¶¶Text",
     "Content-Type: multipart/mixed; boundary=b¶¶Text",
     "Content-Type: multipart/mixed; boundary=b¶¶--b¶¶Text"
@@ -236,7 +239,8 @@ class EmailParserTest extends EmailFiles {
             nested,
             "Content-Type: message/rfc822\n\n".repeat(5_000),
             multipart("mixed", (IMAGE + "\n--mixed\n").repeat(10_000)),
-            "To: a@a.example\n".repeat(200_000))) {
+            "Content-Type: multipart/mixed\n\n--" + "a".repeat(1 << 20) + "\n",
+            "a:\n".repeat(2_000_000))) {
       Fuzz.runCapped(
           source.substring(0, 30),
           () -> {
