@@ -6,7 +6,7 @@
  * adds the sender and the subject.
  *
  * <p>Angus Mail parses and decodes, with {@link io.kodama.platform.mail.MimeProperties} and the
- * charsets of {@code META-INF/javamail.charset.map}.
+ * charsets of {@code META-INF/jakarta.charset.map}.
  */
 @NullMarked
 package io.kodama.feature.mailbox.mime;
