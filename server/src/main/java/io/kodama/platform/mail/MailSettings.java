@@ -4,14 +4,12 @@ import static io.kodama.platform.config.SettingType.duration;
 import static io.kodama.platform.config.SettingType.integer;
 import static io.kodama.platform.config.SettingType.matching;
 import static io.kodama.platform.config.SettingType.oneOf;
-import static io.kodama.platform.config.SettingType.optional;
 import static io.kodama.platform.config.SettingType.text;
 
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.HttpSettings;
 import io.kodama.platform.config.Setting;
-import io.kodama.platform.config.SettingType;
 import io.kodama.platform.config.SettingValues;
 import io.kodama.platform.config.SettingsGroup;
 import java.net.IDN;
@@ -19,7 +17,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Settings for outgoing email. */
 public final class MailSettings {
@@ -71,26 +68,8 @@ public final class MailSettings {
               "|[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?|\\[(IPv6:)?[0-9A-Fa-f:.]{2,45}\\]",
               "a host name such as chat.example.com"),
           "The host name sent in the SMTP EHLO command. Defaults to the host of http.public-url.");
-  private static final Setting<Optional<URI>> TOKEN_URL =
-      GROUP.add(
-          "mail.oauth.token-url",
-          "",
-          optional(tokenUrl()),
-          "The OAuth 2.0 token endpoint. When set, the server authenticates with XOAUTH2 instead"
-              + " of a password, as mail.username or, if that is empty, as mail.from.");
-  private static final Setting<String> CLIENT_ID =
-      GROUP.add("mail.oauth.client-id", "", text(), "The OAuth client (application) ID.");
-  private static final Setting<String> CLIENT_SECRET =
-      GROUP.secretFor(
-          "mail.oauth.client-secret",
-          List.of(TOKEN_URL, HOST, PORT, SECURITY),
-          "The OAuth client secret.");
-  private static final Setting<String> SCOPE =
-      GROUP.add(
-          "mail.oauth.scope",
-          "https://outlook.office365.com/.default",
-          text(),
-          "The OAuth scopes to request, separated by spaces. The default is for Microsoft 365.");
+  private static final OAuthSettings OAUTH =
+      new OAuthSettings(GROUP, "mail", "mail.from", HOST, PORT, SECURITY, PASSWORD);
 
   private static final Setting<MailConfig.MissedMessages> MISSED_MESSAGES =
       GROUP.add(
@@ -108,34 +87,14 @@ public final class MailSettings {
           "How long a mention or direct message must stay unread before it is emailed. It is also"
               + " the minimum interval between two such emails to one user.");
 
-  private static final Pattern LOOPBACK =
-      Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[::1\\]");
-
   private MailSettings() {}
-
-  private static SettingType<URI> tokenUrl() {
-    return new SettingType<>(
-        "an https URL",
-        text -> {
-          URI url = URI.create(text);
-          String host = url.getHost();
-          boolean secure =
-              host != null
-                  && ("https".equals(url.getScheme())
-                      || ("http".equals(url.getScheme()) && LOOPBACK.matcher(host).matches()));
-          if (!secure || url.getPort() > 65535) {
-            throw new IllegalArgumentException();
-          }
-          return url;
-        });
-  }
 
   private static Optional<MailConfig> read(SettingValues v) {
     String host = v.get(HOST);
     if (host.isEmpty()) {
       return Optional.empty();
     }
-    Optional<MailConfig.OAuth> oauth = oauth(v);
+    Optional<MailConfig.OAuth> oauth = OAUTH.read(v);
     return Optional.of(
         new MailConfig(
             host,
@@ -150,29 +109,6 @@ public final class MailSettings {
             oauth,
             v.get(MISSED_MESSAGES),
             v.get(MISSED_DELAY)));
-  }
-
-  private static Optional<MailConfig.OAuth> oauth(SettingValues v) {
-    if (v.get(TOKEN_URL).isEmpty()) {
-      if (!v.get(CLIENT_ID).isEmpty() || !v.get(CLIENT_SECRET).isEmpty()) {
-        v.reject(TOKEN_URL.key() + ": required when other mail.oauth settings are set");
-      }
-      return Optional.empty();
-    }
-    for (Setting<String> required : List.of(CLIENT_ID, CLIENT_SECRET)) {
-      if (v.get(required).isBlank()) {
-        v.reject(required.key() + ": required when " + TOKEN_URL.key() + " is set");
-      }
-    }
-    if (!v.get(PASSWORD).isEmpty()) {
-      v.reject(PASSWORD.key() + ": cannot be combined with " + TOKEN_URL.key() + "; remove one");
-    }
-    if (v.get(SECURITY) == MailConfig.Security.NONE && !LOOPBACK.matcher(v.get(HOST)).matches()) {
-      v.reject(SECURITY.key() + ": none would expose the OAuth token; use starttls or tls");
-    }
-    return v.get(TOKEN_URL)
-        .map(
-            url -> new MailConfig.OAuth(url, v.get(CLIENT_ID), v.get(CLIENT_SECRET), v.get(SCOPE)));
   }
 
   /** Returns the URL's host in EHLO syntax. {@link URI} does not parse international names. */

@@ -2,8 +2,9 @@ package io.kodama.platform.mail.smtp;
 
 import io.kodama.platform.mail.Email;
 import io.kodama.platform.mail.MailConfig;
+import io.kodama.platform.mail.MailErrors;
 import io.kodama.platform.mail.MailTransport;
-import io.kodama.platform.runtime.RemoteText;
+import io.kodama.platform.mail.OAuthTokens;
 import io.kodama.platform.runtime.UntrustedCertificate;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.Message.RecipientType;
@@ -21,7 +22,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Date;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -49,12 +49,11 @@ public final class SmtpMailTransport implements MailTransport {
   private static final int CHALLENGE = 334;
   private static final int AUTHENTICATED = 235;
 
-  private static final int MAX_REASON_LENGTH = 500;
   private static final Pattern URL_HOST = Pattern.compile("(?<=://)[^/:]+");
 
   private final MailConfig config;
   private final Session session;
-  private final @Nullable SmtpOAuthTokens tokens;
+  private final @Nullable OAuthTokens tokens;
 
   public SmtpMailTransport(MailConfig config) {
     this(config, Map.of(), InstantSource.system());
@@ -64,7 +63,8 @@ public final class SmtpMailTransport implements MailTransport {
    * @param extraProperties additional Jakarta Mail properties
    */
   SmtpMailTransport(MailConfig config, Map<String, ?> extraProperties, InstantSource clock) {
-    this.tokens = config.oauth().map(oauth -> new SmtpOAuthTokens(oauth, clock)).orElse(null);
+    this.tokens =
+        config.oauth().map(oauth -> new OAuthTokens(oauth, "mail.oauth", clock)).orElse(null);
     this.config = config;
     Properties all = properties(config);
     all.putAll(extraProperties);
@@ -241,19 +241,7 @@ public final class SmtpMailTransport implements MailTransport {
     return next == null ? failure.getCause() : next;
   }
 
-  /** Returns the failure's message. Some servers quote the command that contained the password. */
   String reason(Throwable failure) {
-    String message = String.valueOf(failure.getMessage());
-    String password = config.password();
-    if (!password.isEmpty()) {
-      String plain = "\0" + config.username() + "\0" + password;
-      for (String sent : List.of(config.username() + plain, plain, password)) {
-        message =
-            message.replace(
-                Base64.getEncoder().encodeToString(sent.getBytes(StandardCharsets.UTF_8)), "***");
-      }
-      message = message.replace(password, "***");
-    }
-    return RemoteText.sanitize(message, MAX_REASON_LENGTH);
+    return MailErrors.reason(failure, config.username(), config.password());
   }
 }

@@ -1,4 +1,4 @@
-package io.kodama.platform.mail.smtp;
+package io.kodama.platform.mail;
 
 import com.nimbusds.oauth2.sdk.ClientCredentialsGrant;
 import com.nimbusds.oauth2.sdk.ErrorObject;
@@ -12,7 +12,6 @@ import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.oauth2.sdk.token.AccessToken;
-import io.kodama.platform.mail.MailConfig;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Fetches and caches the access token for XOAUTH2, using the client credentials grant (RFC 6749,
  * section 4.4). Thread-safe; callers block while a token is fetched.
  */
-final class SmtpOAuthTokens {
+public final class OAuthTokens {
 
   /** Assumed when the response has no {@code expires_in}. */
   private static final Duration DEFAULT_LIFETIME = Duration.ofMinutes(10);
@@ -36,6 +35,7 @@ final class SmtpOAuthTokens {
   private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
   private final MailConfig.OAuth config;
+  private final String prefix;
   private final InstantSource clock;
 
   private @Nullable String token;
@@ -43,7 +43,11 @@ final class SmtpOAuthTokens {
   private Instant fetchedAt = Instant.MIN;
   private Instant refreshAt = Instant.MIN;
 
-  SmtpOAuthTokens(MailConfig.OAuth config, InstantSource clock) {
+  /**
+   * @param prefix of the settings that errors name, such as {@code mail.oauth}
+   */
+  public OAuthTokens(MailConfig.OAuth config, String prefix, InstantSource clock) {
+    this.prefix = prefix;
     this.config = config;
     this.clock = clock;
   }
@@ -53,7 +57,7 @@ final class SmtpOAuthTokens {
    *
    * @throws IOException with a message for the operator, which contains no secret
    */
-  synchronized String get() throws IOException {
+  public synchronized String get() throws IOException {
     if (!clock.instant().isBefore(refreshAt)) {
       refresh();
     }
@@ -63,8 +67,8 @@ final class SmtpOAuthTokens {
     return token;
   }
 
-  /** Replaces a token that the SMTP server rejected, without waiting for it to expire. */
-  synchronized void invalidate(String rejectedToken) {
+  /** Replaces a token that the mail server rejected, without waiting for it to expire. */
+  public synchronized void invalidate(String rejectedToken) {
     Instant soonest = fetchedAt.plus(RETRY_DELAY);
     if (rejectedToken.equals(token) && soonest.isBefore(refreshAt)) {
       refreshAt = soonest;
@@ -95,15 +99,16 @@ final class SmtpOAuthTokens {
       parsed = TokenResponse.parse(response);
     } catch (ParseException | IllegalArgumentException e) {
       // The parser's message can quote the response, which may contain a token.
-      throw new IOException(" (check mail.oauth.token-url): the response contains no token", e);
+      throw new IOException(" (check " + prefix + ".token-url): the response contains no token", e);
     }
     if (parsed.indicatesSuccess()) {
       return parsed.toSuccessResponse().getTokens().getAccessToken();
     }
     ErrorObject error = parsed.toErrorResponse().getErrorObject();
     throw new IOException(
-        " (check the mail.oauth settings and the secret's expiry date): HTTP %d %s %s"
+        " (check the %s settings and the secret's expiry date): HTTP %d %s %s"
             .formatted(
+                prefix,
                 response.getStatusCode(),
                 Objects.toString(error.getCode(), ""),
                 Objects.toString(error.getDescription(), "")));
@@ -137,7 +142,7 @@ final class SmtpOAuthTokens {
       Thread.currentThread().interrupt();
       throw new IOException(": interrupted", e);
     } catch (IOException e) {
-      throw new IOException(" (check mail.oauth.token-url and the network): " + e, e);
+      throw new IOException(" (check " + prefix + ".token-url and the network): " + e, e);
     }
   }
 }
