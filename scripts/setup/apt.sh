@@ -92,6 +92,11 @@ install_packages() { # install_packages NAME...: requires root
     locate winbindd >/dev/null || units="$units winbind"
   fi
   [[ $wanted != *coturn* ]] || locate turnserver >/dev/null || units="$units coturn"
+  [[ $wanted != *dovecot* ]] || locate dovecot >/dev/null || units="$units dovecot"
+  if [[ $wanted == *postfix* ]] && ! locate postfix >/dev/null; then
+    echo 'postfix postfix/main_mailer_type select No configuration' | debconf-set-selections
+    units="$units postfix"
+  fi
   [[ $wanted != *haproxy* ]] || units="$units haproxy"
   [[ $wanted != *squid* ]] || units="$units squid"
   # clamav-daemon depends on freshclam, which would download signatures. The tests write their own.

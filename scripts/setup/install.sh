@@ -46,6 +46,8 @@ alternative() {
     weights) echo "put curl on PATH, allow connections to huggingface.co, and run: scripts/programs install weights" ;;
     slapd) echo "run the tests on Debian or Ubuntu with the package slapd" ;;
     samba) echo "run the tests as root on Debian or Ubuntu with the packages samba-ad-dc and samba-ad-provision" ;;
+    dovecot) echo "run the tests as root on Debian 12 or Ubuntu 24.04 with the packages $packages" ;;
+    postfix) echo "run the tests as root on Debian or Ubuntu with the package postfix" ;;
     namespaces) echo "run the tests on Linux with iproute2 and nftables, as a user who may create user namespaces" ;;
     tmpfs) echo "run the tests as root on Linux, outside a container or in a privileged one" ;;
     kubernetes) echo "run deploy/check/kubernetes/cluster check, which names the missing prerequisite" ;;

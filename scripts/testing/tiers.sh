@@ -58,7 +58,7 @@ queue_changed_browser_tests() {
     return
   fi
   # The default tier has not looked for the programs that these tests may need.
-  has_tier system || MISSING_PROGRAMS+=$(scripts/programs missing redis rabbitmq nginx caddy mosquitto slapd namespaces coturn firefox webkit | sed 's/^./ &/')
+  has_tier system || MISSING_PROGRAMS+=$(scripts/programs missing redis rabbitmq nginx caddy mosquitto slapd dovecot namespaces coturn firefox webkit | sed 's/^./ &/')
   suite browser-slow "$servers" cluster 0 slow_browser_tests "$@"
 }
 

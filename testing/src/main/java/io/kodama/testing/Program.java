@@ -10,6 +10,8 @@ public enum Program {
   COTURN,
   /** Python with the packages dateutil and holidays. */
   DATEUTIL,
+  /** Dovecot 2.3 with IMAP and LMTP. It needs root. */
+  DOVECOT,
   /** The library libfaketime, which changes the clock of a process. */
   FAKETIME,
   HAPROXY,
@@ -31,6 +33,8 @@ public enum Program {
   NGINX,
   OLLAMA,
   PGBOUNCER,
+  /** The mail server. It needs root. */
+  POSTFIX,
   /** The system's PostgreSQL, used by local clusters. The embedded one is always available. */
   POSTGRESQL,
   PROMETHEUS,
