@@ -4,7 +4,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     get:
       operationId: listRoomAddresses
-      x-permission: user_read
+      x-permission: user_read_write
       tags: [rooms]
       summary: List a room's email addresses
       description: Requires the room owner or a room admin.

@@ -58,7 +58,7 @@ paths:
                       type: object
                       required: [check, code, severity, process_id, since, summary, detail, cause, remedy]
                       properties:
-                        check: {type: string, description: "`disk`, `backup`, `certificate`, `config`, `requirements`, `ownership`, `message_loss`, `queue_policy`, `clock`, `jobs`, `skipped_items`, `email`, `directory`, `sso_logout`, `search`, `scanner`, `model` or `backend_webhook`. Later releases may add checks."}
+                        check: {type: string, description: "`disk`, `backup`, `certificate`, `config`, `requirements`, `ownership`, `message_loss`, `queue_policy`, `clock`, `jobs`, `skipped_items`, `email`, `mailbox`, `directory`, `sso_logout`, `search`, `scanner`, `model` or `backend_webhook`. Later releases may add checks."}
                         code: {type: string, description: "Identifies the problem, such as `disk_low`."}
                         severity: {type: string, enum: [warning, critical], description: A critical problem keeps users from chatting or loses their messages.}
                         process_id: {type: string, description: The `server.name` of the process that found it.}

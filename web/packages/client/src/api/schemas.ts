@@ -1243,8 +1243,9 @@ export interface Health {
 export interface HealthProblem {
   /**
    * `disk`, `backup`, `certificate`, `config`, `requirements`, `ownership`, `message_loss`,
-   * `queue_policy`, `clock`, `jobs`, `skipped_items`, `email`, `directory`, `sso_logout`,
-   * `search`, `scanner`, `model` or `backend_webhook`. Later releases may add checks.
+   * `queue_policy`, `clock`, `jobs`, `skipped_items`, `email`, `mailbox`, `directory`,
+   * `sso_logout`, `search`, `scanner`, `model` or `backend_webhook`. Later releases may add
+   * checks.
    */
   readonly check: string;
   /** Identifies the problem, such as `disk_low`. */

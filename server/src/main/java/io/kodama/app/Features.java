@@ -23,6 +23,8 @@ import io.kodama.feature.invitations.InvitationsFeature;
 import io.kodama.feature.ldap.LdapFeature;
 import io.kodama.feature.ldap.LdapSettings;
 import io.kodama.feature.linkpreviews.LinkPreviewsFeature;
+import io.kodama.feature.mailbox.MailboxFeature;
+import io.kodama.feature.mailbox.MailboxSettings;
 import io.kodama.feature.mcp.McpFeature;
 import io.kodama.feature.mentions.MentionsFeature;
 import io.kodama.feature.models.ModelSettings;
@@ -70,7 +72,8 @@ public final class Features {
           ScimSettings.GROUP,
           OpenIdProviderSettings.GROUP,
           DaysOffSettings.GROUP,
-          ModelSettings.GROUP);
+          ModelSettings.GROUP,
+          MailboxSettings.GROUP);
 
   /** Everything that waits for the end of a rolling upgrade. */
   public static final List<GatedFeature> GATES =
@@ -82,7 +85,8 @@ public final class Features {
           ScheduledMessagesFeature.REPEAT,
           GatedDrafts.REQUESTS,
           GatedDrafts.NOTES,
-          ModelsFeature.GATE);
+          ModelsFeature.GATE,
+          MailboxFeature.GATE);
 
   private final List<Feature> all = new ArrayList<>();
   private final List<Feature> replacements;
@@ -132,6 +136,7 @@ public final class Features {
     add(new ComplianceFeature(core, attachments));
     add(new ImportExportFeature(core, attachments));
     add(new TranscriptsFeature(core, attachments, models));
+    add(new MailboxFeature(core, attachments, integrations));
     add(new SlackFeature(core, rooms, streams, attachments, integrations));
     add(new AdminFeature(core, users, signIn, rooms, email, integrations));
     add(new McpFeature(core));

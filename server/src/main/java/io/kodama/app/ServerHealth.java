@@ -14,6 +14,7 @@ import io.kodama.feature.integrations.IntegrationsFeature;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore;
 import io.kodama.feature.ldap.LdapFeature;
 import io.kodama.feature.ldap.SyncReport;
+import io.kodama.feature.mailbox.MailboxFeature;
 import io.kodama.feature.models.ModelsFeature;
 import io.kodama.feature.search.SearchFeature;
 import io.kodama.feature.signin.SignInFeature;
@@ -93,6 +94,13 @@ record ServerHealth(CoreServices core, Features features, MaintenanceMonitor mai
                   .get(ModelsFeature.class)
                   .problem()
                   .map(cause -> new Symptom(HealthProblem.MODEL_FAILING, "", cause)));
+      probes.put(
+          HealthCheck.MAILBOX,
+          (_, _) ->
+              features
+                  .get(MailboxFeature.class)
+                  .problem()
+                  .map(cause -> new Symptom(HealthProblem.MAILBOX_FAILING, "", cause)));
       OutgoingWebhookStore webhooks = features.get(IntegrationsFeature.class).outgoingWebhooks();
       if (webhooks.backend() != null) {
         probes.put(

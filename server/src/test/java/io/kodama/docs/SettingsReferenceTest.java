@@ -69,7 +69,7 @@ class SettingsReferenceTest {
       case "limits" -> "Rate limits";
       case "live" -> "Live events";
       case "log", "metrics", "tracing" -> "Logs, metrics and tracing";
-      case "mail" -> "Email";
+      case "mail", "mailbox" -> "Email";
       case "openid" -> "Single sign-on";
       case "outbound", "push" -> "Push notifications and outbound requests";
       case "rabbit" -> "RabbitMQ";

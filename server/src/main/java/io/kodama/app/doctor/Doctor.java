@@ -23,6 +23,7 @@ import io.kodama.feature.health.HealthProblem;
 import io.kodama.feature.health.HealthTexts;
 import io.kodama.feature.health.Symptom;
 import io.kodama.feature.ldap.LdapSettings;
+import io.kodama.feature.mailbox.MailboxSettings;
 import io.kodama.feature.models.ModelSettings;
 import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
 import io.kodama.platform.config.Composition;
@@ -280,6 +281,7 @@ public final class Doctor {
       case API_KEYS, CLOCK, CONFIG, DISK, JOBS, SEARCH, SKIPPED_ITEMS -> needsServer;
       case BACKEND_WEBHOOK ->
           config.get(BackendSettings.GROUP).webhook().isEmpty() ? notConfigured : needsServer;
+      case MAILBOX -> config.get(MailboxSettings.GROUP).isEmpty() ? notConfigured : needsServer;
       case MODEL -> config.get(ModelSettings.GROUP).isConnected() ? needsServer : notConfigured;
       case SCANNER ->
           config.get(UploadSettings.GROUP).scanner().isEmpty() ? notConfigured : needsServer;

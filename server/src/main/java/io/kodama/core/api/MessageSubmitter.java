@@ -73,6 +73,11 @@ public final class MessageSubmitter {
     return submit(submission, new HttpAuthor(author, ActingAs.INCOMING_WEBHOOK, false));
   }
 
+  /** Returns an accepted message once it is committed, or empty after the receipt timeout. */
+  public Optional<Message> awaitCommit(MessageKey message) throws InterruptedException {
+    return commits.await(message, System.nanoTime() + receiptDeadline.toNanos());
+  }
+
   /** Like {@link #send}, for an API key with the manage right that acts for the author. */
   Instant sendAsBackend(MessageSubmission submission, UserId author) {
     return submit(submission, new HttpAuthor(author, ActingAs.BACKEND, false));

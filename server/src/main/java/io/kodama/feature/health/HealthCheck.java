@@ -17,6 +17,7 @@ public enum HealthCheck {
   JOBS,
   SKIPPED_ITEMS,
   EMAIL,
+  MAILBOX,
   DIRECTORY,
   SSO_LOGOUT,
   SEARCH,

@@ -125,6 +125,9 @@ public record HealthTexts(HealthProblem problem, Translator language) {
               TextKey.HEALTH_JOB_ITEM_SKIPPED_REMEDY);
       case EMAIL_FAILING ->
           new Keys(TextKey.HEALTH_EMAIL_FAILING_SUMMARY, null, TextKey.HEALTH_EMAIL_FAILING_REMEDY);
+      case MAILBOX_FAILING ->
+          new Keys(
+              TextKey.HEALTH_MAILBOX_FAILING_SUMMARY, null, TextKey.HEALTH_MAILBOX_FAILING_REMEDY);
       case DIRECTORY_SYNC_FAILED ->
           new Keys(
               TextKey.HEALTH_DIRECTORY_SYNC_FAILED_SUMMARY,

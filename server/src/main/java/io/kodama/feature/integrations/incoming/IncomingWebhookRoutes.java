@@ -178,11 +178,7 @@ public final class IncomingWebhookRoutes implements Routes {
                 IncomingWebhookView.of(
                     created.webhook(), links.apiUrl(request, "/webhooks/" + created.secret())))
         .map(ApiResponse::created)
-        .orElseThrow(
-            () ->
-                ApiException.invalid(
-                    "A room can have at most %d incoming webhooks. Delete one first."
-                        .formatted(IncomingWebhookStore.MAX_WEBHOOKS_PER_ROOM)));
+        .orElseThrow(IncomingWebhookService::tooMany);
   }
 
   private ApiResponse delete(ApiRequest request) {

@@ -2,6 +2,7 @@ package io.kodama.feature.integrations.incoming;
 
 import io.kodama.core.auth.AccountRules;
 import io.kodama.core.auth.Secrets;
+import io.kodama.core.rest.ApiException;
 import io.kodama.core.store.Actor;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.feature.integrations.bots.CallbackEndpoint;
@@ -69,6 +70,13 @@ public final class IncomingWebhookService {
         : Optional.empty();
   }
 
+  /** Returns the error for an empty result of {@link #create}. */
+  public static ApiException tooMany() {
+    return ApiException.invalid(
+        "A room can have at most %d incoming webhooks. Delete one first."
+            .formatted(IncomingWebhookStore.MAX_WEBHOOKS_PER_ROOM));
+  }
+
   public List<IncomingWebhook> list(RoomId room) {
     return store.list(room);
   }
@@ -85,7 +93,8 @@ public final class IncomingWebhookService {
     return store.findByBotAccount(user);
   }
 
-  private void recordUse(IncomingWebhook webhook) {
+  /** Records the time of last use, accurate to the hour. */
+  public void recordUse(IncomingWebhook webhook) {
     Instant now = clock.instant();
     Instant last = webhook.usedAt();
     if (last == null || last.plus(USAGE_UPDATE_INTERVAL).isBefore(now)) {

@@ -86,7 +86,8 @@ public record IncomingWebhookStore(ChatDatabase database) {
     return database.query(FIND).set("hash", secret.value()).one(IncomingWebhookStore::readWebhook);
   }
 
-  private static IncomingWebhook readWebhook(ResultSet row) throws SQLException {
+  /** Reads a row with the columns of {@code webhooks}. */
+  public static IncomingWebhook readWebhook(ResultSet row) throws SQLException {
     return new IncomingWebhook(
         row.getLong("webhook_id"),
         new RoomId(row.getLong("room_id")),

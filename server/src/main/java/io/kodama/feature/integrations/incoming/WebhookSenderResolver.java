@@ -47,7 +47,7 @@ public record WebhookSenderResolver(
    * @param texts the messages that it is about to post
    * @throws ApiException if the account would have to be created or added for a rejected message
    */
-  UserId resolve(IncomingWebhook webhook, String name, List<String> texts) {
+  public UserId resolve(IncomingWebhook webhook, String name, List<String> texts) {
     return webhooks
         .findSender(webhook, name)
         .filter(sender -> rooms.findMembership(webhook.roomId(), sender).isPresent())
