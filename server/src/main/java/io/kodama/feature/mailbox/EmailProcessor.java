@@ -84,17 +84,19 @@ record EmailProcessor(
       return switch (fetch(inbox, entry, file)) {
         case GONE -> Outcome.IGNORED;
         case TOO_LARGE -> {
-          ReceivedEmail email = EmailParser.parse(Files.write(file, entry.header()));
-          yield post(
-              addresses,
-              EmailKeys.ofHeader(headers, entry),
-              language -> EmailDraft.tooLarge(email, entry.size(), language));
+          try (ReceivedEmail email = EmailParser.parse(Files.write(file, entry.header()))) {
+            yield post(
+                addresses,
+                EmailKeys.ofHeader(headers, entry),
+                language -> EmailDraft.tooLarge(email, entry.size(), language));
+          }
         }
         case COMPLETE -> {
           EmailKeys keys = EmailKeys.of(headers, file, entry.header().length);
           AddressTokens.mask(file);
-          ReceivedEmail email = EmailParser.parse(file);
-          yield post(addresses, keys, language -> EmailDraft.of(email, file, language));
+          try (ReceivedEmail email = EmailParser.parse(file)) {
+            yield post(addresses, keys, language -> EmailDraft.of(email, file, language));
+          }
         }
       };
     } finally {
