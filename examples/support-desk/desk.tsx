@@ -16,7 +16,7 @@ function Action({ path, children }: { path: string; children: string }) {
 function Appointment({ message: { roomId, seq, content, data } }: { message: Message }) {
   const ticket = useRooms().find((room) => room.roomId === roomId);
   const book = <Action path={`book/${ticket?.externalId}/${seq}`}>Book</Action>;
-  return <p className="card">{content} {data?.booked ? <strong>Booked</strong> : book}</p>;
+  return <p className="card"><span>{content}</span>{data?.booked ? <strong>Booked</strong> : book}</p>;
 }
 
 function CustomerPage() {

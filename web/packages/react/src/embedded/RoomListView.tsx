@@ -109,7 +109,7 @@ function Summary({ room, unread, subtitle }: Omit<RowProps, "replySeq">) {
           {room.archived && (
             <span className="flex shrink-0 items-center gap-1 text-xs text-ink-soft">
               <Archive size={12} aria-hidden="true" />
-              {t("embedded.archived")}
+              <span>{t("embedded.archived")}</span>
             </span>
           )}
           {unread > 0 && <UnreadBadge count={unread} />}
