@@ -7933,7 +7933,7 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/KeptRoom"}
-              examples:
+              examples: &adminRoomExamples
                 managed:
                   value: {room_id: "18236051738700", room_type: group, name: Order 4711, members_count: 2, created_at: "2026-05-01T12:00:00.123Z", files_count: 0, files_bytes: 0, managed: true, external_id: "4711", data: {state: waiting}}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -7973,6 +7973,7 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/KeptRoom"}
+              examples: *adminRoomExamples
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowedOrBanned"}
         "404": {$ref: "#/components/responses/NotFound"}

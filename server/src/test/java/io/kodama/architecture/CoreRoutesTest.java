@@ -78,6 +78,7 @@ class CoreRoutesTest {
           "message_id",
           "seq",
           "limit",
+          "data",
           "included",
           "username",
           "room_type",
@@ -91,6 +92,19 @@ class CoreRoutesTest {
           "call",
           "method",
           "unknown");
+
+  /** The fields that the resolution of external IDs reads or skips, in every operation. */
+  private static final Set<String> ID_FIELDS =
+      Set.of(
+          "user_ids",
+          "member_ids",
+          "owner_id",
+          "assignee_ids",
+          "room_ids",
+          "favorites",
+          "cursors",
+          "messages",
+          "expected_data");
 
   /** The network policy admits a back-channel logout from any address, before any routing. */
   private static final Set<String> NETWORK_EXEMPTION = Set.of("/openid/", "/backchannel-logout");
@@ -123,6 +137,7 @@ class CoreRoutesTest {
 
     assertThat(found).containsKey("room_id");
     found.keySet().removeAll(SHARED_NAMES);
+    found.keySet().removeAll(ID_FIELDS);
     assertThat(found)
         .as("Declare this on the feature's Endpoint, or list a name that all features share here")
         .isEmpty();

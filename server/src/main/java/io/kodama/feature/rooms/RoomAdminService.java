@@ -5,9 +5,7 @@ import io.kodama.core.api.MembershipNotifier;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.delivery.RoomChange;
-import io.kodama.core.protocol.ApplicationData;
 import io.kodama.core.rest.ApiException;
-import io.kodama.core.room.RoomSettingsChange;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.RoomStore;
 import io.kodama.feature.rooms.RoomAdminStore.TransferResult;
@@ -20,9 +18,6 @@ import io.kodama.platform.http.ErrorReason;
 import io.kodama.platform.version.ClusterVersions;
 import io.kodama.platform.version.GatedFeature;
 import io.kodama.platform.version.Release;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,20 +41,6 @@ public record RoomAdminService(
           "Changing a room with expected_data",
           "It ignores the precondition.");
 
-  /**
-   * Changes that apply together or not at all. A null component is left unchanged.
-   *
-   * @param expectedData what the room's data must be; null to skip the check
-   */
-  record Update(
-      @Nullable UserId owner,
-      @Nullable JsonNode data,
-      @Nullable Boolean archived,
-      @Nullable JsonNode expectedData) {}
-
-  /** What an update has changed. */
-  private record Applied(TransferResult.@Nullable Done transfer, boolean data, boolean archived) {}
-
   public void rename(RoomId room, String name, UserId actor) {
     rooms.rename(room, name, actor, clock.instant());
     publishUpdate(room);
@@ -74,55 +55,34 @@ public record RoomAdminService(
 
   /** Replaces the application data with a valid value. */
   public void setData(RoomId room, JsonNode data, Actor actor) {
-    update(room, new Update(null, data, null, null), actor);
+    update(new RoomUpdate(room, null, data, null, null), actor);
   }
 
   public void transferOwnership(RoomId room, UserId newOwner, Actor actor) {
-    update(room, new Update(newOwner, null, null, null), actor);
+    update(new RoomUpdate(room, newOwner, null, null, null), actor);
   }
 
-  void update(RoomId room, Update update, Actor actor) {
+  void update(RoomUpdate update, Actor actor) {
     if (update.expectedData() != null) {
       versions().require(EXPECTED_DATA);
     }
-    Applied applied =
-        store
-            .database()
-            .transact("change room " + room, connection -> apply(connection, room, update, actor));
-    if (applied.transfer() != null && update.owner() != null) {
-      publishTransfer(room, update.owner(), applied.transfer());
+    RoomId room = update.room();
+    switch (update.apply(store.database(), actor, clock.instant())) {
+      case RoomUpdate.Result.Attempted(
+              var transfer,
+              boolean changedData,
+              boolean changedArchived) -> {
+        completeTransfer(room, transfer);
+        if (changedData || changedArchived) {
+          publishUpdate(room, changedData ? rooms.findData(room) : null);
+        }
+      }
+      case RoomUpdate.Result.PreconditionFailed() ->
+          throw ApiException.of(
+                  ApiException.Code.CHANGED,
+                  "The room was not changed, because its data differs from expected_data. Read the room again.")
+              .withReason(ErrorReason.DATA_CHANGED);
     }
-    if (applied.data() || applied.archived()) {
-      publishUpdate(room, applied.data() ? rooms.findData(room) : null);
-    }
-  }
-
-  /**
-   * An exception rolls back. The transfer comes first, because it locks the user before the room.
-   */
-  private Applied apply(Connection connection, RoomId room, Update update, Actor actor)
-      throws SQLException {
-    Instant now = clock.instant();
-    TransferResult.Done transfer =
-        update.owner() == null
-            ? null
-            : requireAccepted(
-                RoomAdminStore.transferOwnership(connection, room, update.owner(), actor, now));
-    RoomSettingsChange settings = new RoomSettingsChange(store.database(), room);
-    if (update.expectedData() != null
-        && !ApplicationData.isSame(
-            update.expectedData(), settings.lockData(connection).orElse(null))) {
-      throw ApiException.of(
-              ApiException.Code.CHANGED,
-              "The room was not changed, because its data differs from expected_data. Read the room again.")
-          .withReason(ErrorReason.DATA_CHANGED);
-    }
-    return new Applied(
-        transfer,
-        update.data() != null
-            && settings.setData(connection, ApplicationData.toStored(update.data())),
-        update.archived() != null
-            && RoomAdminStore.setArchived(connection, room, update.archived(), actor, now));
   }
 
   ClusterVersions versions() {
@@ -175,7 +135,8 @@ public record RoomAdminService(
         .ifPresent(found -> publisher.publish(new RoomChange.Updated(found, changedData)));
   }
 
-  private void publishTransfer(RoomId room, UserId newOwner, TransferResult.Done transfer) {
+  private void publishTransfer(RoomId room, TransferResult.Done transfer) {
+    UserId newOwner = transfer.newOwner();
     List<RoomChange> changes = new ArrayList<>();
     transfer
         .previousOwner()
@@ -192,11 +153,10 @@ public record RoomAdminService(
     publisher.publish(changes);
   }
 
-  /** Returns null if the user was the owner already. */
-  private static TransferResult.@Nullable Done requireAccepted(TransferResult result) {
-    return switch (result) {
-      case TransferResult.Done done -> done;
-      case TransferResult.Unchanged() -> null;
+  private void completeTransfer(RoomId room, TransferResult result) {
+    switch (result) {
+      case TransferResult.Done done -> publishTransfer(room, done);
+      case TransferResult.Unchanged() -> {}
       case TransferResult.NotMember() ->
           throw ApiException.invalid(
               "The new owner must be a member of the room, unless only guests and bots are left.");
@@ -206,7 +166,7 @@ public record RoomAdminService(
       case TransferResult.Banned() -> throw RoomAccess.banned();
       case TransferResult.UnknownUser() -> throw ApiException.notFound("user");
       case TransferResult.UnknownRoom() -> throw RoomAccess.notFound();
-    };
+    }
   }
 
   void delete(RoomId room, Actor actor) {

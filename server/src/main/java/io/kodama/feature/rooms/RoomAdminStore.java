@@ -179,8 +179,13 @@ public record RoomAdminStore(ChatDatabase database) {
 
   /** Transfers ownership of a room. The previous owner becomes a room admin. */
   static TransferResult transferOwnership(
-      Connection connection, RoomId room, UserId to, Actor by, Instant now) throws SQLException {
-    MembershipChange membership = new MembershipChange(connection, room, to);
+      Connection connection,
+      MembershipChange membership,
+      RoomId room,
+      UserId to,
+      Actor by,
+      Instant now)
+      throws SQLException {
     Optional<RoomDetails> found = find(connection, room);
     Optional<OwnerCandidate> candidate = findOwnerCandidate(connection, room, to);
     if (found.isEmpty()) {
@@ -215,7 +220,7 @@ public record RoomAdminStore(ChatDatabase database) {
                 .in(room)
                 .withDetail("%s (%s)".formatted(found.get().room().name(), room))
                 .changed("owner_id", previous == null ? null : previous.user().userId(), to));
-    return new TransferResult.Done(replaceOwner(connection, room, to), joins);
+    return new TransferResult.Done(to, replaceOwner(connection, room, to), joins);
   }
 
   private static Optional<OwnerCandidate> findOwnerCandidate(
@@ -353,7 +358,8 @@ public record RoomAdminStore(ChatDatabase database) {
      * @param previousOwner the previous owner, if any
      * @param joined whether the new owner had to be added as a member
      */
-    record Done(Optional<UserId> previousOwner, boolean joined) implements TransferResult {}
+    record Done(UserId newOwner, Optional<UserId> previousOwner, boolean joined)
+        implements TransferResult {}
 
     record Unchanged() implements TransferResult {}
 

@@ -194,13 +194,10 @@ public record RoomManagementRoutes(
   private ApiResponse update(ApiRequest request) {
     UpdateRoomRequest body = request.body(UpdateRoomRequest.class);
     UserId owner = body.ownerId() == null ? null : RequestFields.user(body.ownerId(), "owner_id");
-    RoomAdminService.Update update =
-        new RoomAdminService.Update(
-            owner,
-            RequestFields.data(body.data()),
-            body.archived(),
-            RequestFields.data(body.expectedData(), "expected_data"));
-    roomAdmin.update(requireRoom(request).room().roomId(), update, request.actor());
+    JsonNode data = RequestFields.data(body.data());
+    JsonNode expected = RequestFields.data(body.expectedData(), "expected_data");
+    RoomId id = requireRoom(request).room().roomId();
+    roomAdmin.update(new RoomUpdate(id, owner, data, body.archived(), expected), request.actor());
     return get(request);
   }
 

@@ -94,7 +94,7 @@ public final class UserRoutes implements Routes {
 
   private static ReadOnlyFields readOnlyFields() {
     return ReadOnlyFields.inUpdate(
-            "user_id email picture_url bot admin user_manager guest deactivated managed expires_at created_at password offline_storage server_retention_days permissions")
+            "user_id email picture_url bot admin user_manager guest deactivated managed expires_at created_at password offline_storage server_retention_days backend_message_types permissions")
         .instead("email", "PUT /users/me/email")
         .instead("password", "PUT /auth/password or a password reset link")
         .instead("picture_url", "PUT /users/me/picture")
