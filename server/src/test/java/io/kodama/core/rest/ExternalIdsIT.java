@@ -104,7 +104,7 @@ class ExternalIdsIT {
 
   private static Stream<Place> places(JsonNode schema, String name, Function<Object, Object> body) {
     String type =
-        switch (schema.path("$ref").asText().replace("#/components/schemas/", "")) {
+        switch (schema.path("$ref").asText().replaceFirst(".*/schemas/", "")) {
           case "Id" -> "Id";
           case "UserRef", "UserRefList" -> "user";
           case "RoomRef" -> "room";
