@@ -49,10 +49,15 @@ export function slapdPath(): string {
   return find("slapd", [...PATH, "/usr/sbin"]) ?? "slapd";
 }
 
+export function dovecotPath(): string {
+  return find("dovecot", [...PATH, "/usr/sbin"]) ?? "dovecot";
+}
+
 type Program =
   | "caddy"
   | "coturn"
   | "desktop"
+  | "dovecot"
   | "fcitx"
   | "firefox"
   | "libreoffice"

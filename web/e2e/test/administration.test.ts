@@ -44,7 +44,7 @@ test("an administrator secures a new server and offboards a user, using only the
   await page.getByRole("region", { name: "Set up your server" }).getByText("0 of 5").waitFor();
   await follow("Administration");
 
-  await openAdminPage(page, "Server", "Email");
+  await openAdminPage(page, "Server", "Outgoing email");
   await field("SMTP server").fill("127.0.0.1");
   await field("Port").fill(String(smtp.port));
   await field("Encryption").selectOption("None");

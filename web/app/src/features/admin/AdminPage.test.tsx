@@ -272,7 +272,7 @@ describe("navigation", () => {
         expect(scroll.mock.contexts.at(-1), id).toHaveTextContent(translator("en")(title)),
       );
     }
-    expect(screen.getByLabelText(translator("en")("config.mail.missed-delay"))).toHaveFocus();
+    expect(screen.getByLabelText(translator("en")("mailbox.host"))).toHaveFocus();
   });
 });
 

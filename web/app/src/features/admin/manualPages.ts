@@ -28,6 +28,7 @@ const SOURCES: Readonly<Record<string, string>> = {
   "legal-holds": "docs/admin/retention.md#legal-holds",
   general: "docs/admin/configuration.md#team-settings",
   email: "docs/admin/email.md",
+  mailbox: "docs/admin/incoming-email.md",
   operations: "docs/admin/monitoring.md#operations-page",
 } satisfies Record<PartId, `docs/${string}`>;
 

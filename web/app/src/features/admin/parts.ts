@@ -13,6 +13,7 @@ import ModelPage from "./config/ModelPage";
 import SsoPage from "./config/SsoPage";
 import DirectoryPage from "./directory/DirectoryPage";
 import GroupList from "./groups/GroupList";
+import MailboxPage from "./mailbox/MailboxPage";
 import { OverviewPage } from "./OverviewPage";
 import OperationsPage from "./operations/OperationsPage";
 import PermissionsPage from "./permissions/PermissionsPage";
@@ -56,5 +57,6 @@ export const PART_CONTENT: Readonly<Record<string, ComponentType>> = {
   "legal-holds": LegalHolds,
   general: GeneralPage,
   email: EmailPage,
+  mailbox: MailboxPage,
   operations: OperationsPage,
 } satisfies Record<PartId, ComponentType>;

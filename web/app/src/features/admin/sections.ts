@@ -194,6 +194,11 @@ const SECTIONS = [
           "missed-delay": "config.mail.missed-delay",
         },
       },
+      {
+        id: "mailbox",
+        title: "section.mailbox",
+        settings: { aliases: "mailbox.aliases", imap: "mailbox.host" },
+      },
       { id: "operations", title: "section.operations", wide: true },
     ],
   },

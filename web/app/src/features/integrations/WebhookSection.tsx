@@ -16,6 +16,8 @@ interface WebhookSectionProps<T> {
   readonly roomId: string;
   readonly title: string;
   readonly addLabel: string;
+  /** If false, none can be added. */
+  readonly isAvailable?: boolean;
   /** Lists the room's webhooks. Must be stable between renders. */
   readonly load: () => Promise<readonly T[]>;
   readonly pollMs?: number;
@@ -34,6 +36,7 @@ export function WebhookSection<T>({
   roomId,
   title,
   addLabel,
+  isAvailable = true,
   load,
   pollMs,
   removeHint,
@@ -44,7 +47,7 @@ export function WebhookSection<T>({
   children,
 }: WebhookSectionProps<T>) {
   const t = useT();
-  const mayAdd = usePermission("add_webhooks");
+  const mayAdd = usePermission("add_webhooks") && isAvailable;
   const { items, error, change, added, ...loaded } = useIntegrations(load, pollMs);
   const { showDialog } = useCommandContext();
   const add = () =>

@@ -16,6 +16,8 @@ const ARCHIVE: OutgoingWebhook = {
   ...CREATED,
 };
 
+const listRoomAddresses = async () => ({ addresses: [{ addressId: "8" }] });
+
 function show(api: object, Part: typeof OutgoingWebhooksNotice) {
   showInChat(<Part room={room()} />, api, { users: new Map([["u1", member("u1")]]) });
 }
@@ -29,7 +31,8 @@ test("an admin without the permission can only delete webhooks", async () => {
 });
 
 test("a new incoming webhook shows its URL once", async () => {
-  const webhooks = vi.fn(async () => [CI]);
+  const webhooks = vi.fn(async () => [CI, { ...CI, webhookId: "8", name: "Email" }]);
+
   const makeWebhook = vi.fn(async (_: string, name: string) => ({
     ...CI,
     webhookId: "9",
@@ -38,8 +41,9 @@ test("a new incoming webhook shows its URL once", async () => {
     secret: "whsec_1",
   }));
   const endWebhook = vi.fn(async () => undefined);
-  show({ webhooks, makeWebhook, endWebhook }, IncomingWebhooks);
+  show({ webhooks, listRoomAddresses, makeWebhook, endWebhook }, IncomingWebhooks);
   await screen.findByText("CI");
+  expect(screen.queryByText("Email")).toBeNull();
 
   await userEvent.click(screen.getByRole("button", { name: "Add an incoming webhook" }));
   const dialog = within(screen.getByRole("dialog"));
@@ -129,7 +133,7 @@ test.each([
 test("a double click deletes a webhook once", async () => {
   const response = Promise.withResolvers<void>();
   const endWebhook = vi.fn(() => response.promise);
-  show({ webhooks: async () => [CI], endWebhook }, IncomingWebhooks);
+  show({ webhooks: async () => [CI], listRoomAddresses, endWebhook }, IncomingWebhooks);
 
   await userEvent.click(await screen.findByRole("button", { name: "Delete" }));
   await userEvent.dblClick(screen.getByRole("button", { name: "Delete" }));

@@ -2,6 +2,7 @@ import type {
   ConfigValues,
   ConnectionReport,
   LdapTestResult,
+  MailboxTestResult,
   ModelTestResult,
 } from "@kodama/client";
 import { Button } from "@kodama/ui";
@@ -11,7 +12,7 @@ import { useState } from "react";
 import { CheckResult } from "../CheckResult";
 import { useConfigForm } from "./ConfigForm";
 
-type Report = ConnectionReport | LdapTestResult | ModelTestResult;
+type Report = ConnectionReport | LdapTestResult | MailboxTestResult | ModelTestResult;
 
 /** The button is at the end of a long form, so its result can appear behind the Save bar. */
 function reveal(result: HTMLElement | null): void {

@@ -6,6 +6,7 @@ import { ConfigSecret, ConfigSelect, ConfigText, MoreFields } from "./ConfigFiel
 import { ConfigForm, useConfigForm } from "./ConfigForm";
 import { ConfigQuantity } from "./ConfigQuantity";
 import { RemoveButton, TestButton } from "./ConnectionActions";
+import { EncryptionField, OAuthFields } from "./MailFields";
 
 /** The SMTP settings. */
 export default function EmailPage() {
@@ -34,28 +35,11 @@ export default function EmailPage() {
         label={t("config.mail.port")}
         hint={t("config.mail.port.hint")}
       />
-      <ConfigSelect
-        name="mail.security"
-        label={t("config.mail.security")}
-        options={{ starttls: "STARTTLS", tls: "TLS", none: t("config.mail.security.none") }}
-      />
+      <EncryptionField prefix="mail" />
       <ConfigText name="mail.username" label={t("config.mail.username")} />
       <ConfigSecret name="mail.password" label={t("config.mail.password")} />
       <ConfigText name="mail.from" label={t("config.mail.from")} placeholder="chat@example.com" />
-      <MoreFields title={t("config.mail.oauth")}>
-        <ConfigText
-          name="mail.oauth.token-url"
-          label={t("config.mail.oauth.token-url")}
-          hint={t("config.mail.oauth.token-url.hint")}
-          placeholder="https://login.microsoftonline.com/TENANT-ID/oauth2/v2.0/token"
-        />
-        <ConfigText name="mail.oauth.client-id" label={t("config.mail.oauth.client-id")} />
-        <ConfigSecret
-          name="mail.oauth.client-secret"
-          label={t("config.mail.oauth.client-secret")}
-        />
-        <ConfigText name="mail.oauth.scope" label={t("config.mail.oauth.scope")} />
-      </MoreFields>
+      <OAuthFields prefix="mail" />
       <MoreFields title={t("config.advanced")}>
         <ConfigSelect
           name="mail.missed-messages"

@@ -10,7 +10,14 @@ import { type AddWebhookProps, WebhookSection } from "../WebhookSection";
 export function IncomingWebhooks({ room: { roomId } }: { readonly room: Room }) {
   const t = useT();
   const { api } = useChat().client;
-  const load = useCallback(() => api.webhooks(roomId), [api, roomId]);
+  const load = useCallback(async () => {
+    const [webhooks, { addresses }] = await Promise.all([
+      api.webhooks(roomId),
+      api.listRoomAddresses(roomId),
+    ]);
+    // The webhook of an email address is listed as that address.
+    return webhooks.filter(({ webhookId }) => addresses.every((it) => it.addressId !== webhookId));
+  }, [api, roomId]);
   return (
     <WebhookSection
       roomId={roomId}

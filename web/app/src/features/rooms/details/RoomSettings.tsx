@@ -6,6 +6,7 @@ import { useAction } from "@kodama/ui/requests";
 import { MakePrivate } from "../../channels/MakePrivate";
 import { RoomArchiveButton } from "../../compliance/RoomArchiveButton";
 import { RoomRetention } from "../../compliance/RoomRetention";
+import { RoomAddresses } from "../../integrations/email/RoomAddresses";
 import { IncomingWebhooks } from "../../integrations/incoming/IncomingWebhooks";
 import { OutgoingWebhooks } from "../../integrations/outgoing/OutgoingWebhooks";
 import { SlowModeSetting } from "../../moderation/SlowModeSetting";
@@ -45,6 +46,7 @@ export function RoomSettings({
       {manages && <ModelSetting room={room} />}
       {owns && <MakePrivate room={room} />}
       <RoomRetention room={room} />
+      {managesWebhooks && <RoomAddresses room={room} />}
       {managesWebhooks && <IncomingWebhooks room={room} />}
       {managesWebhooks && <OutgoingWebhooks room={room} />}
       {mayExport && <RoomArchiveButton room={room} />}
