@@ -4,6 +4,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
+import { gzipSync } from "node:zlib";
 import { external, KodamaApi } from "@kodama/client";
 import type { Page } from "@playwright/test";
 import { violationsInTheme } from "../src/axe.js";
@@ -123,6 +124,26 @@ test("an agent takes a ticket, answers it, offers a call and closes it", async (
   // A file must not replace the application's page.
   const [tab] = await Promise.all([customer.context().waitForEvent("page"), invoice.click()]);
   await tab.getByText("42.00 EUR").waitFor();
+});
+
+test("a conversation downloads at most 250 KB of compressed JavaScript", async () => {
+  const { roomId, name } = await openTicket();
+  const content = "The **total** on https://example.com/invoice is wrong";
+  await backend("customer").sendMessage(roomId, { clientId: crypto.randomUUID(), content });
+  const { page, requested } = await visit("agent-1");
+
+  await ticket(page, name).click();
+  await messages(page).locator("strong").waitFor();
+  await page.locator("[data-composer] [contenteditable=true]").waitFor();
+
+  const scripts = [...new Set(requested)].filter((url) => /(?<!react-itself.*)\.js$/.test(url));
+  const files = await Promise.all(
+    scripts.map((url) => readFile(join(desk.app.folder, "dist", new URL(url).pathname))),
+  );
+  const bytes = files.reduce((sum, file) => sum + gzipSync(file).length, 0);
+  test.info().annotations.push({ type: "bytes", description: `${bytes}` });
+  expect(bytes).toBeGreaterThan(100_000);
+  expect(bytes).toBeLessThanOrEqual(250_000);
 });
 
 test("only one of two agents gets a ticket, and no customer", async () => {
