@@ -7,22 +7,26 @@ type Graph = Rolldown.ChunkingContext;
 const CONVERSATION = "/timeline/TitledRoomPage.tsx";
 const INBOX = "/app/InboxPane.tsx";
 /** Modules that both a conversation and the inbox load right after their messages. */
-const TOOLS = /\/(PinBar|MessageTools|DeliveryWarnings)\.tsx$/;
+const TOOLS = /\/(PinBar|MessageTools|DeliveryWarnings|MenuPopup)\.tsx$/;
 
 /** Components that are not loaded with the rest of their feature: a first screen, or a large one. */
 const STANDALONE =
-  /\/(TitledRoomPage|AdminPage|PendingChecklist|CallLayer|QrSignInPage|RoomDetails|SearchResults|EmojiPicker|RichField)\.tsx$/;
-/** Components that another feature's page shows as soon as it opens. */
+  /\/(TitledRoomPage|AdminPage|PendingChecklist|CallLayer|QrSignInPage|RoomDetails|SearchResults|EmojiPicker)\.tsx$/;
+/** Components that another feature's page shows as soon as it opens, and the parts of the editor. */
 const HOSTS: Readonly<Record<string, string>> = {
   "NotificationSettings.tsx": "settings",
   "ScheduledMessages.tsx": "saved",
   "UserListActions.tsx": "users",
+  "RichField.tsx": "RichField",
+  "FormatToolbar.tsx": "RichField",
+  "Floating.tsx": "toolkit",
 };
 
 /** What the features about accounts share. Most pages need several of them. */
 const ACCOUNT = /\/features\/(emoji|integrations|notifications|signin|users)\//;
 const OWN = /\/(app|packages\/(ui|chat))\/src\//;
 const ICON = /\/lucide-react\/.*\/icons\//;
+const RADIX = /\/@radix-ui\//;
 const FEATURE = /\/(?:app|chat)\/src\/features\/(\w+)\//;
 /** The folders that import no feature. `QrCode` is left out, because it needs a library. */
 const TOOLKIT = /\/(?:app|ui)\/src\/(ui|requests|i18n|text|browser)\/(?!QrCode)/;
@@ -44,7 +48,7 @@ export function isInMainChunk(id: string, graph: Graph): boolean {
  * for each feature, so the chunks have no cycle, as the features have none.
  */
 export function lazyChunkOf(id: string, graph: Graph): string | null {
-  if (!OWN.test(id) && !ICON.test(id)) {
+  if (!OWN.test(id) && !id.includes("/node_modules/")) {
     return null;
   }
   const entries = entriesOf(id, graph);
@@ -52,11 +56,14 @@ export function lazyChunkOf(id: string, graph: Graph): string | null {
   if (pages.length <= 1) {
     return pages[0]?.includes("/") ? null : (pages[0] ?? null);
   }
+  if (!OWN.test(id) && !ICON.test(id) && !RADIX.test(id)) {
+    return null;
+  }
   if (entries.some((entry) => entry.endsWith(INBOX))) {
     return "common"; // A first screen must load nothing that it does not use.
   }
   const feature = ACCOUNT.test(id) ? "account" : FEATURE.exec(id)?.[1];
-  return TOOLKIT.test(id) || ICON.test(id) ? "toolkit" : feature ? `${feature}-shared` : null;
+  return TOOLKIT.test(id) || !OWN.test(id) ? "toolkit" : feature ? `${feature}-shared` : null;
 }
 
 /** Returns the name of an entry's group, or its path if it stands alone. */

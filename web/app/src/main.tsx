@@ -1,4 +1,5 @@
 import { purgeSavedDrafts } from "@kodama/chat/drafts";
+import { loadMenus } from "@kodama/ui";
 import { NavigationContext, syncPreferences, writeStorage } from "@kodama/ui/browser";
 import { LanguageProvider, loadLanguage, syncLanguage, useLanguage } from "@kodama/ui/i18n";
 import { StrictMode } from "react";
@@ -24,6 +25,7 @@ syncTheme();
 syncLanguage();
 syncPreferences();
 handleNotificationClicks();
+void loadMenus();
 
 writeStorage("kodama.lastVisit", null); // Up to 0.3.0, this held rooms and messages.
 const purgeOtherUsersData = () => {

@@ -2,16 +2,22 @@ import * as Radix from "@radix-ui/react-popover";
 import { type AnchoredLayer, useAnchoredLayer } from "./useAnchoredLayer";
 
 /** An open, non-modal popover. Its content sets the focus, because a field opens a phone's keyboard. */
-export function Floating({
+export default function Floating({
   control,
-  onLeave,
+  onClose,
   onEscape,
   className,
   ...rest
-}: AnchoredLayer & Radix.PopoverContentProps) {
-  const { container, content } = useAnchoredLayer({ control, onLeave, onEscape, className });
+}: Omit<AnchoredLayer, "onLeave"> &
+  Radix.PopoverContentProps & { readonly onClose: AnchoredLayer["onLeave"] }) {
+  const { container, content } = useAnchoredLayer({
+    control,
+    onLeave: onClose,
+    onEscape,
+    className,
+  });
   return (
-    <Radix.Root open onOpenChange={onLeave}>
+    <Radix.Root open onOpenChange={onClose}>
       <Radix.Anchor virtualRef={control} />
       <Radix.Portal container={container}>
         <Radix.Content

@@ -1,28 +1,22 @@
-// `DropdownMenu` wraps this primitive, but cannot attach to an existing element.
-import * as Radix from "@radix-ui/react-menu";
 import { ChevronLeft, ChevronRight } from "lucide-react";
 import {
   type ComponentProps,
   cloneElement,
-  createContext,
   type ReactElement,
   type ReactNode,
   useContext,
-  useEffect,
   useId,
   useRef,
   useState,
 } from "react";
 import { cx } from "./classes";
-import { direction, logicalKey } from "./direction";
-import { useAnchoredLayer } from "./useAnchoredLayer";
+import { logicalKey } from "./direction";
+import { lazyLayer } from "./lazyLayer";
+import { MenuContext } from "./menuContext";
 
-const MenuContext = createContext({
-  /** The label of the submenu that replaces the items at this level. */
-  submenu: null as string | null,
-  show: (_submenu: string | null): void => undefined,
-  close: (): void => undefined,
-});
+const [MenuPopup, loadMenus] = lazyLayer(() => import("./MenuPopup"));
+
+export { loadMenus };
 
 const ITEM =
   "flex min-h-11 cursor-pointer items-center gap-3 rounded-lg px-3 outline-offset-[-2px] select-none focus:bg-wash md:min-h-8.5 md:px-2.5";
@@ -46,6 +40,8 @@ export function Menu({
     id,
     "aria-haspopup": "menu",
     "aria-expanded": open !== null,
+    onPointerEnter: loadMenus,
+    onFocus: loadMenus,
     onClick: ({ currentTarget, detail }) => {
       button.current = currentTarget;
       setOpen(open ? null : detail === 0 ? "byKey" : "byPointer");
@@ -77,70 +73,6 @@ export function Menu({
   );
 }
 
-/** An open menu. Use it directly for a context menu. */
-export function MenuPopup({
-  control,
-  align = "start",
-  focusesFirst = false,
-  onClose,
-  children,
-  ...name
-}: Pick<ComponentProps<"div">, "aria-label" | "aria-labelledby"> & {
-  /** The anchor. It regains the focus, unless the user interacts outside the menu. */
-  readonly control: { readonly current: HTMLElement | null };
-  readonly align?: "start" | "end";
-  readonly focusesFirst?: boolean;
-  readonly onClose: () => void;
-  readonly children: ReactNode;
-}) {
-  const [{ submenu, previous }, setLevel] = useState<Record<"submenu" | "previous", string | null>>(
-    { submenu: null, previous: null },
-  );
-  const show = (next: string | null) => setLevel({ submenu: next, previous: submenu });
-  const close = () => {
-    onClose();
-    control.current?.focus();
-  };
-  const { container, content } = useAnchoredLayer({
-    control,
-    onLeave: onClose,
-    onEscape: submenu ? () => show(null) : close,
-    className: "quiet-scroll max-h-(--available-height) min-w-56 overflow-y-auto rounded-xl p-1.5",
-  });
-  const menu = content.ref;
-  useEffect(() => {
-    const all = [...(menu.current?.querySelectorAll<HTMLElement>("[role=menuitem]") ?? [])];
-    // The first item of a submenu leads back.
-    const target = submenu ? all[1] : all.find((item) => item.textContent === previous);
-    (target ?? (focusesFirst ? all[0] : menu.current))?.focus({ preventScroll: true });
-  }, [menu, focusesFirst, submenu, previous]);
-  return (
-    // Each level has its own size, position and typeahead.
-    <Radix.Root key={submenu} open modal={false} dir={direction()} onOpenChange={onClose}>
-      <Radix.Anchor virtualRef={control} />
-      <Radix.Portal container={container}>
-        <Radix.Content
-          {...content}
-          {...(submenu ? { "aria-label": submenu } : name)}
-          align={align}
-          loop
-          onKeyDownCapture={(event) => {
-            if (event.key === "Tab") {
-              event.stopPropagation(); // Radix would cancel the key.
-              close(); // The browser continues tabbing from the button.
-            } else if (submenu && logicalKey(event) === "ArrowLeft") {
-              event.preventDefault();
-              show(null);
-            }
-          }}
-        >
-          <MenuContext.Provider value={{ submenu, show, close }}>{children}</MenuContext.Provider>
-        </Radix.Content>
-      </Radix.Portal>
-    </Radix.Root>
-  );
-}
-
 export function MenuItem({
   icon,
   danger = false,
@@ -155,9 +87,9 @@ export function MenuItem({
   readonly onSelect: () => void;
   readonly children: ReactNode;
 }) {
-  const { submenu, close } = useContext(MenuContext);
+  const { Item, submenu, close } = useContext(MenuContext);
   return submenu ? null : (
-    <Radix.Item
+    <Item
       aria-keyshortcuts={press}
       onSelect={() => {
         close();
@@ -172,7 +104,7 @@ export function MenuItem({
           {press}
         </span>
       )}
-    </Radix.Item>
+    </Item>
   );
 }
 
@@ -197,7 +129,7 @@ export function Submenu({
   const isOpen = menu.submenu === label;
   return menu.submenu && !isOpen ? null : (
     <>
-      <Radix.Item
+      <menu.Item
         aria-haspopup="menu"
         aria-expanded={isOpen}
         onSelect={(event) => {
@@ -212,7 +144,7 @@ export function Submenu({
         </span>
         <span className="flex-1">{label}</span>
         {!isOpen && <ChevronRight size={15} aria-hidden="true" />}
-      </Radix.Item>
+      </menu.Item>
       {isOpen && (
         <MenuContext.Provider value={{ ...menu, submenu: null }}>
           <MenuSeparator />

@@ -6,7 +6,11 @@ import {
   useRef,
   useState,
 } from "react";
-import { Floating } from "./Floating";
+import { lazyLayer } from "./lazyLayer";
+
+const [Floating, loadPopovers] = lazyLayer(() => import("./Floating"));
+
+export { loadPopovers };
 
 /** A popover anchored to its trigger button. */
 export function Popover({
@@ -32,6 +36,8 @@ export function Popover({
   const buttonSlot = cloneElement(trigger, {
     "aria-haspopup": "dialog",
     "aria-expanded": isOpen,
+    onPointerEnter: loadPopovers,
+    onFocus: loadPopovers,
     onClick: ({ currentTarget }) => {
       button.current = currentTarget;
       setOpen(!isOpen);
@@ -42,7 +48,7 @@ export function Popover({
       control={button}
       side={side}
       align="end"
-      onLeave={() => setOpen(false)}
+      onClose={() => setOpen(false)}
       onEscape={close}
       aria-label={label}
       className={className}

@@ -10,7 +10,7 @@ export { Dialog, DialogActions, DialogBody } from "./Dialog";
 export { direction, logicalKey } from "./direction";
 export { Field } from "./Field";
 export { FileName, plainName } from "./FileName";
-export { Floating } from "./Floating";
+export { default as Floating } from "./Floating";
 export {
   focusComposer,
   focusEnd,
@@ -25,9 +25,10 @@ export { Link } from "./Link";
 export { Loading } from "./Loading";
 export { lazyComponent, lazyPage, withAdminTexts, withTexts } from "./lazy";
 export { LIST_ITEM, previewItem, useListNavigation } from "./listNavigation";
-export { Menu, MenuItem, MenuPopup, MenuSeparator, Submenu } from "./Menu";
+export { loadMenus, Menu, MenuItem, MenuSeparator, Submenu } from "./Menu";
+export { default as MenuPopup } from "./MenuPopup";
 export { Empty, ErrorNotice } from "./Notice";
-export { Popover } from "./Popover";
+export { loadPopovers, Popover } from "./Popover";
 export { PortalContext, usePortal } from "./portal";
 export { SegmentedControl } from "./SegmentedControl";
 export { Setting, SettingGroup, Switch } from "./Setting";

@@ -1,10 +1,13 @@
 import type { OutboxEntry } from "@kodama/client";
-import { Button, cx } from "@kodama/ui";
+import { Button, cx, lazyComponent } from "@kodama/ui";
 import { useNavigation } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
-import { ConfirmButton, describeRefusal } from "@kodama/ui/requests";
+import { describeRefusal } from "@kodama/ui/requests";
+import { Suspense } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { loadRecovery } from "../composer/editor/Recoverable";
+
+const DiscardButton = lazyComponent(() => import("./DiscardButton"));
 
 /** Shows why the server rejected a message, with actions to retry, edit or discard it. */
 export function SendFailure({
@@ -34,15 +37,9 @@ export function SendFailure({
           {t("message.edit")}
         </Button>
       )}
-      <ConfirmButton
-        kind="quiet"
-        className={SMALL_BUTTON}
-        title={t("message.discard.title")}
-        hint={t("confirm.permanent")}
-        onConfirm={() => client.discard(entry.clientId)}
-      >
-        {t("message.discard")}
-      </ConfirmButton>
+      <Suspense>
+        <DiscardButton clientId={entry.clientId} className={SMALL_BUTTON} />
+      </Suspense>
     </div>
   );
 }

@@ -64,7 +64,7 @@ export default function ProfileCard({
         event.preventDefault();
         (event.currentTarget as HTMLElement).focus({ preventScroll: true });
       }}
-      onLeave={onClose}
+      onClose={onClose}
       onEscape={close}
       className="quiet-scroll max-h-(--available-height) w-84 overflow-y-auto rounded-2xl pb-2 [--around:var(--raise)]"
     >

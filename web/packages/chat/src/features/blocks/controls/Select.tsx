@@ -100,7 +100,7 @@ export function Select({ control, values, isField, attributes, focus }: ControlP
           control={button}
           align="start"
           aria-label={attributes["aria-label"]}
-          onLeave={commitDraft}
+          onClose={commitDraft}
           onEscape={close}
           onKeyDown={(event) => {
             const stops = [...event.currentTarget.querySelectorAll("input, button:not([role])")];

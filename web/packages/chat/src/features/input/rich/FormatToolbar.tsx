@@ -42,7 +42,7 @@ const TABLE_ACTIONS = [
 ] as const;
 
 /** The formatting buttons. The toolbar is one tab stop, with arrow keys inside. */
-export function FormatToolbar({
+export default function FormatToolbar({
   editor,
   state,
   onFormat,

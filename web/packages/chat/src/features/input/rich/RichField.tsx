@@ -5,6 +5,7 @@ import {
   IS_APPLE,
   isComposing,
   keyComboOf,
+  lazyComponent,
 } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
 import { textDirection } from "@kodama/ui/text";
@@ -13,6 +14,7 @@ import type { EditorState } from "prosemirror-state";
 import {
   type KeyboardEvent,
   type RefObject,
+  Suspense,
   useEffect,
   useImperativeHandle,
   useLayoutEffect,
@@ -24,9 +26,10 @@ import { FIELD_CLASS, type FieldProps } from "../field";
 import { InputNotice } from "../InputNotice";
 import { toggleFormat } from "./editing/formats";
 import { linkAt } from "./editing/links";
-import { FormatToolbar } from "./FormatToolbar";
 import { LinkBar } from "./LinkBar";
 import { MarkdownEditor, type PasteNotice } from "./MarkdownEditor";
+
+const FormatToolbar = lazyComponent(() => import("./FormatToolbar"));
 
 export interface RichFieldProps extends FieldProps {
   readonly isNote: boolean;
@@ -153,7 +156,9 @@ export default function RichField(props: RichFieldProps) {
                 onEditingChange={setLinking}
               />
             )}
-            {hasToolbar && <FormatToolbar editor={editor} state={state} onFormat={format} />}
+            <Suspense>
+              {hasToolbar && <FormatToolbar editor={editor} state={state} onFormat={format} />}
+            </Suspense>
           </>,
           toolsContainer.current,
         )}
