@@ -6,6 +6,8 @@ import { BUILD_TARGET } from "../build/browsers/versions.ts";
 import { compressed } from "../build/compressed.ts";
 import { emoji } from "../build/emoji.ts";
 import { directImports } from "../build/entries.ts";
+import { shortIconKeys } from "../build/icons.ts";
+import { withoutDisabledConstructs } from "../build/micromark.ts";
 import { selectors } from "../build/selectors.ts";
 import { FROM_SOURCES } from "../build/sources.ts";
 import { textChunks, texts } from "../build/texts/plugin.ts";
@@ -22,6 +24,8 @@ export default defineConfig({
     react(),
     tailwindcss(),
     emoji(),
+    shortIconKeys(),
+    withoutDisabledConstructs(),
     early(),
     texts(),
     textChunks(APP_ENTRY),

@@ -1,7 +1,8 @@
 import { postprocess, preprocess, parse as tokenizer } from "micromark";
 import { codeFenced } from "micromark-core-commonmark";
 import { gfmTable } from "micromark-extension-gfm-table";
-import type { Construct, Event, Extension, State } from "micromark-util-types";
+import type { Construct, Event, State } from "micromark-util-types";
+import { DISABLED_CONSTRUCTS } from "./disabledConstructs";
 import { memoized } from "./memoized";
 import type { Align, Range } from "./tree";
 
@@ -74,27 +75,6 @@ function movedBy(offset: number, nodes: readonly Node[]): Node[] {
   }));
 }
 
-const DISABLED_CONSTRUCTS: Extension = {
-  disable: {
-    null: [
-      "attention",
-      "autolink",
-      "characterEscape",
-      "characterReference",
-      "codeFenced",
-      "codeIndented",
-      "definition",
-      "hardBreakEscape",
-      "headingAtx",
-      "htmlFlow",
-      "htmlText",
-      "labelStartImage",
-      "setextUnderline",
-      "thematicBreak",
-    ],
-  },
-};
-
 /** Restricts a construct to start on certain lines. */
 function onLines(construct: Construct, name: string, lines: ReadonlySet<number>): Construct {
   return {
@@ -126,7 +106,7 @@ function parseSection(text: string): readonly Node[] {
     null: [ENDS_WITH_ITS_LINES, onLines(TABLE, "table", new Set(rows))],
   };
   const events = postprocess(
-    tokenizer({ extensions: [DISABLED_CONSTRUCTS, { flow }] })
+    tokenizer({ extensions: [{ disable: { null: DISABLED_CONSTRUCTS }, flow }] })
       .document()
       .write(preprocess()(text, undefined, true)),
   );
