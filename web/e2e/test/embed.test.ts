@@ -112,7 +112,6 @@ test("the widget reports a message, and blocks and unblocks its author", async (
   await customer.page.keyboard.press("Enter");
   const item = room.getByRole("article").last();
   const choose = async (name: string) => {
-    await room.locator("[data-message-tools]").waitFor();
     await item.hover();
     await item.getByRole("button", { name: "More" }).click();
     await room.getByRole("menuitem", { name: "More actions" }).press("ArrowRight");

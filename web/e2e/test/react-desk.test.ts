@@ -120,6 +120,7 @@ test("the host chooses the message actions, also for the keyboard", async () => 
   await sendMany(url, agent, roomId, ["Hello"]);
   const { page } = await open(agent, { actions: "copy" });
   await ticket(page).click();
+  await message(page, "Hello").hover();
   await page.locator("[data-message-tools]").waitFor();
   await composer(page).press("ArrowUp");
   for (const key of ["e", "1", "t", "Delete"]) {

@@ -70,7 +70,7 @@ test.describe("in a React 18 page with styles and shortcuts of its own", () => {
       `/index.html?${new URLSearchParams({ server: url, token: ken.token, first, second })}`,
     );
     const pane = (name: string) => page.getByRole("region", { name });
-    await pane("First").locator("[data-message-tools]").waitFor();
+    await pane("First").getByRole("article").first().waitFor();
     await settled(pane("First").getByRole("textbox")).waitFor();
     return { visitor, page, pane, ann, ken, mei, first, second };
   }

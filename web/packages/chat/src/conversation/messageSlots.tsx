@@ -3,6 +3,7 @@ import { type ComponentProps, Suspense } from "react";
 import { useChatState, useIsBlocked } from "../chat/context";
 import { Editable } from "../features/composer/editor/Recoverable";
 import { pressedMessages } from "../features/integrations/bots/pressedMessages";
+import { LazyMessageTools } from "../features/messages/LazyMessageTools";
 import { MessageText } from "../features/messages/MessageText";
 import { QuickReplies } from "../features/messages/QuickReplies";
 import { Reactions } from "../features/messages/Reactions";
@@ -11,13 +12,12 @@ import type { MessageSlots, RoomSlotProps } from "../features/timeline/slots";
 import { useHasTranslationNotice } from "../features/translations/translations";
 
 const NoteCard = lazyComponent(() => import("../features/notes/NoteCard"));
-const QuoteLine = lazyComponent(() => import("../features/messages/Quote"));
+const QuoteLine = lazyComponent(() => import("../features/messages/Quote"), { lazyTexts: false });
 const ThreadLabel = lazyComponent(() => import("../features/threads/ThreadLabel"));
-const ThreadSummary = lazyComponent(() => import("../features/threads/ThreadSummary"));
-const MessageButtons = lazyComponent(() => import("../features/integrations/bots/MessageButtons"));
-const MessageTools = lazyComponent(() => import("../features/messages/MessageTools"), {
+const ThreadSummary = lazyComponent(() => import("../features/threads/ThreadSummary"), {
   lazyTexts: false,
 });
+const MessageButtons = lazyComponent(() => import("../features/integrations/bots/MessageButtons"));
 const EmojiPicker = lazyComponent(() => import("../features/emoji/EmojiPicker"));
 const TranslationNotice = lazyComponent(() => import("../features/translations/TranslationNotice"));
 
@@ -125,7 +125,7 @@ export function Tools(props: RoomSlotProps) {
   const hasNotice = useHasTranslationNotice(roomId);
   return (
     <>
-      <Suspense>{role !== null && <MessageTools {...props} emojiSlot={emojiSlot} />}</Suspense>
+      {role !== null && <LazyMessageTools {...props} emojiSlot={emojiSlot} />}
       <Suspense>
         {host !== undefined && hasNotice && (
           <TranslationNotice roomId={roomId} host={host} isThread={props.rootSeq !== undefined} />

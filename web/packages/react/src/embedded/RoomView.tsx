@@ -24,7 +24,7 @@ import {
 import { markRepliesRead } from "./replies";
 import { roomNavigation } from "./roomNavigation";
 
-const UnreadReplies = lazyComponent(() => import("./UnreadReplies"));
+const UnreadReplies = lazyComponent(() => import("./UnreadReplies"), { lazyTexts: false });
 
 export interface RoomViewProps {
   readonly roomId: string;

@@ -6,5 +6,7 @@ export { switchLanguage } from "@kodama/ui/i18n";
 export { connect, countUnsent, signOut } from "./connect";
 export { Frame } from "./Frame";
 
-export const ConversationView = lazyComponent(() => import("./ConversationView"));
-export const RoomListView = lazyComponent(() => import("./RoomListView"));
+export const ConversationView = lazyComponent(() => import("./ConversationView"), {
+  lazyTexts: false,
+});
+export const RoomListView = lazyComponent(() => import("./RoomListView"), { lazyTexts: false });

@@ -3,7 +3,7 @@ import { useT } from "@kodama/ui/i18n";
 import { useState } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { sendQueueOf } from "../attachments/plugin";
-import { useAgentThreads } from "./agentThreads";
+import { useAgentThreads } from "./useAgentThreads";
 import { useOpenAnswer } from "./useOpenAnswer";
 
 /** A bot's suggested prompts, above the composer. It also loads the titles of threads. */

@@ -1,8 +1,8 @@
 import { type Attachment, NetworkError, type RoomCall } from "@kodama/client";
 import { useLanguage } from "@kodama/ui/i18n";
-import { act, fireEvent, render, screen } from "@testing-library/react";
+import { act, cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { type ReactNode, useState } from "react";
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
 import { OTHER, SELF } from "../../../test/values";
 import type { Chat } from "../../chat/chat";
 import { ChatProvider } from "../../chat/context";
@@ -48,6 +48,12 @@ function show(content: ReactNode, isUp = true) {
 const advance = (ms = 10) => act(() => vi.advanceTimersByTimeAsync(ms));
 const image = () => document.querySelector("img") as HTMLImageElement;
 
+// The player loads lazily, which takes real time.
+beforeAll(async () => {
+  show(<Attachments files={[AUDIO]} />);
+  await screen.findByLabelText("a.ogg");
+  cleanup();
+});
 beforeEach(() => {
   useLanguage.setState({ language: "en" });
   vi.useFakeTimers();

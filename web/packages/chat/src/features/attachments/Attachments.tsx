@@ -17,10 +17,11 @@ import {
   pageSize,
 } from "./imageSize";
 import { largestImageUrl, thumbnailSources } from "./imageSources";
-import { PlayerSlot } from "./PlayerSlot";
+import { playerHeight } from "./playerSize";
 import { useFileSource } from "./useFileSource";
 
 const ImageViewer = lazyComponent(() => import("./ImageViewer"));
+const PlayerSlot = lazyComponent(() => import("./PlayerSlot"));
 const TextPreview = lazyComponent(() => import("./TextPreview"));
 const Transcript = lazyComponent(() => import("./Transcript"));
 
@@ -64,7 +65,9 @@ export default function Attachments({
           ) : (
             <li key={file.fileId} className="max-w-full">
               {/^(video|audio)\//.test(file.contentType) ? (
-                <PlayerSlot file={file} />
+                <Suspense fallback={<div style={{ height: playerHeight(file) }} />}>
+                  <PlayerSlot file={file} />
+                </Suspense>
               ) : isDocument(file) ? (
                 <PdfThumbnail file={file} />
               ) : isText(file) ? (

@@ -7,26 +7,11 @@ import { pausePlayers } from "../voice/exclusivePlayback";
 import { VoicePlayer } from "../voice/VoicePlayer";
 import { FileAnchor } from "./FileAnchor";
 import { FileCard } from "./FileCard";
-import { displaySize, MAX_WIDTH } from "./imageSize";
+import { MAX_WIDTH } from "./imageSize";
+import { videoSize } from "./playerSize";
 import { useFileSource, useVoiceFile } from "./useFileSource";
 
-const DEFAULT_SIZE = { width: MAX_WIDTH, height: 203 };
-const AUDIO_HEIGHT = 56;
-/** The card and the borders. */
-const FOOTER_HEIGHT = 50;
-const VOICE_HEIGHT = 50;
-
 type MediaEvent = SyntheticEvent<HTMLMediaElement>;
-
-function videoSize(file: Attachment) {
-  return file.contentType.startsWith("video/") ? (displaySize(file) ?? DEFAULT_SIZE) : undefined;
-}
-
-export function playerHeight(file: Attachment): number {
-  return isVoiceMessage(file)
-    ? VOICE_HEIGHT
-    : (videoSize(file)?.height ?? AUDIO_HEIGHT) + FOOTER_HEIGHT;
-}
 
 /**
  * A video or audio player above the file's card, or the player of a voice message. It keeps its

@@ -10,7 +10,8 @@ import type { Chat } from "../../chat/chat";
 import { useChat } from "../../chat/context";
 import { PLAYERS } from "../voice/exclusivePlayback";
 import { useFileLink } from "./fileLinks";
-import { MediaPlayer, playerHeight } from "./MediaPlayer";
+import { MediaPlayer } from "./MediaPlayer";
+import { playerHeight } from "./playerSize";
 import { type Player, playersOf } from "./players";
 
 type PlayerProps = { readonly file: Attachment; readonly element: HTMLElement };
@@ -21,7 +22,7 @@ let lastKey = 0;
  * The place of a player in a message. If it unmounts or is hidden during playback, the player floats
  * above the page until the message is shown again. Browsers do not pause an element that moves within one task.
  */
-export function PlayerSlot({ file }: { readonly file: Attachment }) {
+export default function PlayerSlot({ file }: { readonly file: Attachment }) {
   const chat = useChat();
   const slot = useRef<HTMLDivElement>(null);
   const create = useStableCallback(() => createPlayer(file));

@@ -1,4 +1,3 @@
-import { withTexts } from "@kodama/ui";
 import { readStorage, usePrefersRichText, whenIdle, writeStorage } from "@kodama/ui/browser";
 import { type ComponentType, useEffect, useState } from "react";
 import { create } from "zustand";
@@ -36,10 +35,7 @@ export function useToolbar(): readonly [boolean, () => void] {
 /** Loads the editor. After a failure, the next input that opens or gets the focus tries again. */
 export async function loadEditor(): Promise<void> {
   try {
-    const [loaded] = await Promise.all([
-      withTexts(() => import("./rich/RichField"))(),
-      loadParser(),
-    ]);
+    const [loaded] = await Promise.all([import("./rich/RichField"), loadParser()]);
     useMode.setState({ editor: loaded.default, hasFailed: false });
   } catch {
     useMode.setState({ hasFailed: true });

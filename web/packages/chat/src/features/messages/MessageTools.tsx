@@ -1,15 +1,5 @@
 import type { Message, Room } from "@kodama/client";
-import {
-  cx,
-  hasText,
-  IconButton,
-  lazyComponent,
-  MESSAGE_INPUT,
-  Menu,
-  onShortcuts,
-  Popover,
-  useLongPress,
-} from "@kodama/ui";
+import { cx, IconButton, lazyComponent, Menu, onShortcuts, Popover } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
 import { Ellipsis, SmilePlus } from "lucide-react";
 import {
@@ -20,58 +10,50 @@ import {
   useEffect,
   useLayoutEffect,
   useRef,
-  useState,
 } from "react";
 import { createPortal } from "react-dom";
 import { useStore } from "zustand";
 import { useChat, useIsBlocked } from "../../chat/context";
 import { ExtensionsContext, offers, useOffers } from "../../chat/extensions";
 import { useServerList } from "../../chat/store/serverList";
-import { startEdit, useEditing } from "../drafts/editing";
+import { useEditing } from "../drafts/editing";
 import { EmojiGlyph } from "../emoji/EmojiGlyph";
 import { translationsOf } from "../translations/translations";
 import { avoidControls } from "./avoidControls";
-import { MessageDialogs } from "./dialogs/MessageDialogs";
 import { toolbarReactions, useFrequentReactions } from "./frequentReactions";
 import { MessageMenuItems } from "./MessageMenuItems";
 import type { EmojiSlot, MessageAction } from "./messageActions";
+import { messageAt } from "./messageAt";
 import { toggleReaction } from "./messageChanges";
 import { isWritable } from "./permissions";
 import { reactionName } from "./Reactions";
-import { type ActiveMessage, messageAt, useActiveMessage } from "./useActiveMessage";
+import { useActiveMessage } from "./useActiveMessage";
 import { useOfferedActions } from "./useOfferedActions";
 
 const MessageSheet = lazyComponent(() => import("./MessageSheet"));
 
-interface ToolsProps {
-  readonly room: Room;
+interface Props extends MessageScope {
   readonly messages: readonly Message[];
-  /** The root message, if the messages belong to a thread. */
-  readonly rootSeq?: number | undefined;
-  /** The CSS selector of the messages' container, outside a room's page. That page renders the dialogs. */
-  readonly pane?: string | undefined;
+  /** The sequence number of the message that the user has long-pressed. */
+  readonly pressedSeq: number | undefined;
+  readonly onSheetClose: () => void;
   readonly emojiSlot: EmojiSlot;
 }
 
 /**
  * Message actions: a toolbar on the hovered message, a sheet on phones, and keyboard shortcuts.
  */
-export default function MessageTools({ room, messages, rootSeq, pane, emojiSlot }: ToolsProps) {
-  const part = pane ?? (rootSeq === undefined ? "#main" : "[data-part=panel]");
+export default function MessageTools({
+  room,
+  messages,
+  rootSeq,
+  part,
+  pressedSeq,
+  onSheetClose,
+  emojiSlot,
+}: Props) {
   const bar = useRef<HTMLDivElement>(null);
   const active = useActiveMessage(bar, part);
-  const [pressed, setPressed] = useState<ActiveMessage | null>(null);
-  useLongPress(
-    useCallback(
-      // A finger rests on a player's slider before it drags.
-      (target: EventTarget | null) =>
-        target instanceof HTMLInputElement && target.type === "range"
-          ? null
-          : messageAt(target, part),
-      [part],
-    ),
-    setPressed,
-  );
   const extensions = useContext(ExtensionsContext);
   const actionsOf = useOfferedActions(room, rootSeq);
   const hasTools = (message: Message) =>
@@ -82,7 +64,7 @@ export default function MessageTools({ room, messages, rootSeq, pane, emojiSlot 
       messages.find((message) => message.seq === seq && message.messageType !== "deleted"),
     [messages],
   );
-  useMessageShortcuts({ room, rootSeq, part }, messages, find, bar);
+  useMessageShortcuts({ room, rootSeq, part }, find, bar);
   // Browser tests wait for this before they press a key on a message or touch it.
   useEffect(() => {
     const area = document.querySelector(part);
@@ -90,7 +72,7 @@ export default function MessageTools({ room, messages, rootSeq, pane, emojiSlot 
     return () => area?.removeAttribute("data-message-tools");
   }, [part]);
   const message = find(active?.seq);
-  const held = find(pressed?.seq);
+  const held = find(pressedSeq);
   const isEdited = useEditing(message?.messageId ?? "") !== null;
   useLayoutEffect(() => {
     if (bar.current) {
@@ -124,12 +106,10 @@ export default function MessageTools({ room, messages, rootSeq, pane, emojiSlot 
             rootSeq={rootSeq}
             message={held}
             emojiSlot={emojiSlot}
-            onClose={() => setPressed(null)}
+            onClose={onSheetClose}
           />
         )}
       </Suspense>
-      {/* A thread is always open together with its room, which renders the dialogs of both. */}
-      {rootSeq === undefined && !pane && <MessageDialogs />}
     </>
   );
 }
@@ -229,10 +209,9 @@ interface MessageScope {
   readonly part: string;
 }
 
-/** Single-letter shortcuts apply while a message has focus, and ↑ while the composer is empty. */
+/** Single-letter shortcuts apply while a message has focus. */
 function useMessageShortcuts(
   { room, rootSeq, part }: MessageScope,
-  messages: readonly Message[],
   find: (seq: number | undefined) => Message | undefined,
   bar: { readonly current: HTMLElement | null },
 ): void {
@@ -261,43 +240,22 @@ function useMessageShortcuts(
         ? false
         : toggleReaction(chat, message, reaction);
     };
-    const ends = [
-      onShortcuts(
-        {
-          reactOften: reactWith,
-          react: () =>
-            focused() !== undefined &&
-            bar.current?.querySelector<HTMLElement>("[data-react]")?.click(),
-          edit: () => act("edit"),
-          quote: () => act("quote"),
-          thread: () => act("thread"),
-          save: () => act("save"),
-          markUnread: () => act("markUnread"),
-          copyLink: () => act("copyLink"),
-          pin: () => act("pin"),
-          delete: () => act("delete"),
-        },
-        "onMessage",
-      ),
-      onShortcuts(
-        {
-          editLast: ({ target }) => {
-            const isEmpty =
-              target instanceof Element &&
-              target.matches(`${part} ${MESSAGE_INPUT}`) &&
-              !hasText(target);
-            const last = isEmpty
-              ? messages.findLast(
-                  ({ userId, seq, call }) =>
-                    userId === chat.client.userId && !call && find(seq) !== undefined,
-                )
-              : undefined;
-            return last !== undefined && offers(extensions, last, "edit") && startEdit(last);
-          },
-        },
-        "whileEmpty",
-      ),
-    ];
-    return () => ends.forEach((end) => void end());
-  }, [chat, extensions, actionsOf, part, messages, find, bar]);
+    return onShortcuts(
+      {
+        reactOften: reactWith,
+        react: () =>
+          focused() !== undefined &&
+          bar.current?.querySelector<HTMLElement>("[data-react]")?.click(),
+        edit: () => act("edit"),
+        quote: () => act("quote"),
+        thread: () => act("thread"),
+        save: () => act("save"),
+        markUnread: () => act("markUnread"),
+        copyLink: () => act("copyLink"),
+        pin: () => act("pin"),
+        delete: () => act("delete"),
+      },
+      "onMessage",
+    );
+  }, [chat, extensions, actionsOf, part, find, bar]);
 }

@@ -14,7 +14,7 @@ import { MessageSlotsContext } from "./slots";
 import { streamedTextsOf } from "./streaming/streamedTexts";
 import { useMentionRanges } from "./useMentions";
 
-const Attachments = lazyComponent(() => import("../attachments/Attachments"));
+const Attachments = lazyComponent(() => import("../attachments/Attachments"), { lazyTexts: false });
 const CallMessage = lazyComponent(() => import("../calls/CallMessage"));
 const Forwarded = lazyComponent(() => import("./embeds/Forwarded"));
 const KeywordNote = lazyComponent(() => import("./KeywordNote"));

@@ -1,7 +1,13 @@
 import { useLoad } from "@kodama/ui/requests";
-import { Highlighter } from "./highlighter";
+import type { Highlighter } from "./highlighter";
 
-const highlighter = new Highlighter();
+let highlighter: Highlighter | undefined;
+
+async function loadHighlighter(): Promise<Highlighter> {
+  const { Highlighter } = await import("./highlighter");
+  highlighter ??= new Highlighter();
+  return highlighter;
+}
 
 /** Shows code at once and colours it later, without changing its size. Give it its text as the key. */
 export function HighlightedCode({
@@ -12,11 +18,11 @@ export function HighlightedCode({
   readonly text: string;
 }) {
   const { value } = useLoad(
-    (signal) => highlighter.highlight(language, text, signal),
+    async (signal) => (await loadHighlighter()).highlight(language, text, signal),
     [language, text],
     { refresh: false },
   );
-  const tokens = value ?? highlighter.cached(language, text) ?? [];
+  const tokens = value ?? highlighter?.cached(language, text) ?? [];
   return (
     <code>
       {tokens.length === 0
