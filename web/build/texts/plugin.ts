@@ -13,24 +13,33 @@ export const UNREACHABLE = ${json(Object.fromEntries(TAGS.map((tag) => [tag, tex
 /**
  * Provides `virtual:texts` with one module per language, which has the selected keys. Serves
  * `@kodama/react`, the service worker, tests and the development server.
+ *
+ * @param isLazy moves keys to a second module, the part `lazy`
  */
-export function texts(isSelected = (_key: string) => true): Plugin {
+export function texts(
+  isSelected = (_key: string) => true,
+  isLazy?: (key: string) => boolean,
+): Plugin {
   return {
     name: "kodama-texts",
     configResolved: writeKeyTypes,
     watchChange: (file) => (file.startsWith(CATALOG_DIRECTORY) ? writeKeyTypes() : undefined),
     resolveId: (id) => (id.startsWith(MODULE_ID) ? `\0${id}` : undefined),
     load(id) {
-      const [module, tag] = id.split("/");
+      const [module, tag, part] = id.split("/");
       if (module !== `\0${MODULE_ID}`) {
         return undefined;
       }
       if (tag === undefined) {
-        const loaders = TAGS.map((tag) => `"${tag}": () => import("${MODULE_ID}/${tag}")`);
-        return `${LANGUAGE_EXPORTS} export const importTexts = (tag) => ({${loaders}})[tag]();`;
+        const names = isLazy ? [...TAGS, ...TAGS.map((tag) => `${tag}/lazy`)] : TAGS;
+        const loaders = names.map((name) => `"${name}": () => import("${MODULE_ID}/${name}")`);
+        return `${LANGUAGE_EXPORTS} const loaders = {${loaders}};
+          export const importTexts = (tag, part) => (loaders[tag + "/" + part] ?? loaders[tag])();`;
       }
       this.addWatchFile(`${CATALOG_DIRECTORY}/${tag.startsWith("en") ? "en" : tag}.json`);
-      const entries = Object.entries(textsOf(tag)).filter(([key]) => isSelected(key));
+      const entries = Object.entries(textsOf(tag)).filter(
+        ([key]) => isSelected(key) && (isLazy?.(key) ?? false) === (part === "lazy"),
+      );
       return `export default ${json(Object.fromEntries(entries))};`;
     },
   };

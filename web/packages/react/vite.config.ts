@@ -6,14 +6,24 @@ import { checkBrowserSupport } from "../../build/browsers/plugin.ts";
 import { BUILD_TARGET } from "../../build/browsers/versions.ts";
 import { emoji } from "../../build/emoji.ts";
 import { directImports } from "../../build/entries.ts";
+import { shortIconKeys } from "../../build/icons.ts";
+import { withoutDisabledConstructs } from "../../build/micromark.ts";
 import { FROM_SOURCES } from "../../build/sources.ts";
 import { textsOf } from "../../build/texts/catalogs.ts";
 import { texts } from "../../build/texts/plugin.ts";
 import { findUsage } from "../../build/texts/usage.ts";
+import { CHUNK_GROUPS } from "./build/chunks.ts";
+import { deferredApis } from "./build/deferred-apis.ts";
+import { withoutEditorMessages } from "./build/editor-errors.ts";
 import { scopedStyles } from "./build/scope.ts";
+import { shortTextKeys } from "./build/short-keys.ts";
 import manifest from "./package.json" with { type: "json" };
 
-const usedTexts = findUsage(join(import.meta.dirname, "src/index"), Object.keys(textsOf("en")));
+const entry = join(import.meta.dirname, "src/index");
+const usedTexts = findUsage(entry, Object.keys(textsOf("en")));
+/** Texts that shared tables name, but no conversation shows: the app's shortcuts, and account errors. */
+const APP_TEXTS =
+  /^(serviceWorker|keys|list\.keys)\.|^error\.(account|already|common|identity|invite|last|only|passkey|registration|second|setup|sync|username|wrong)/;
 /**
  * Radix stays outside, so that a host with the same version shares its focus traps and layers. All
  * else is bundled, including the client, whose version then always matches.
@@ -34,7 +44,15 @@ export default defineConfig({
     react(),
     tailwindcss(),
     emoji(),
-    texts((key) => usedTexts.has(key)),
+    deferredApis(),
+    shortIconKeys(),
+    withoutEditorMessages(),
+    withoutDisabledConstructs(),
+    texts(
+      (key) => usedTexts.has(key),
+      (key) => usedTexts.get(key) !== "initial" || APP_TEXTS.test(key),
+    ),
+    shortTextKeys(entry, [...usedTexts.keys()]),
     scopedStyles(),
     checkBrowserSupport(),
   ],
@@ -48,8 +66,13 @@ export default defineConfig({
     reportCompressedSize: false,
     rolldownOptions: {
       external: (id) => external.some((name) => id === name || id.startsWith(`${name}/`)),
-      // Marks the entry as client code for React Server Components.
-      output: { postBanner: ({ isEntry }) => (isEntry ? '"use client";' : "") },
+      output: {
+        // The host's bundler adds its own hashes, and each name appears in its loading code.
+        chunkFileNames: "[name].js",
+        codeSplitting: { groups: CHUNK_GROUPS },
+        // Marks the entry as client code for React Server Components.
+        postBanner: ({ isEntry }) => (isEntry ? '"use client";' : ""),
+      },
     },
   },
 });

@@ -22,6 +22,7 @@ import type {
   TwoFactorSetup,
   TwoFactorStatus,
 } from "../schemas.js";
+import { proofBody } from "./proof.js";
 import type { Proof, ProviderProof } from "./types.js";
 
 /**
@@ -205,11 +206,6 @@ export class AccessApi extends ApiBase {
   signInByCode(code: string, deviceId?: string, options?: CallOptions): Promise<Grant> {
     return this.http.post("/auth/qr-code/sign-in", toWire({ code, deviceId }), options);
   }
-}
-
-/** Returns the request fields for reauthentication. The password is empty for another proof. */
-export function proofBody(proof: Proof | ProviderProof): object {
-  return typeof proof === "string" ? { password: proof } : { password: "", ...toWire(proof) };
 }
 
 function providerPath(providerId: string): string {

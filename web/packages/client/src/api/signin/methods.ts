@@ -11,7 +11,7 @@ import type {
   ServerInfo,
   UserSession,
 } from "../schemas.js";
-import { proofBody } from "./access-api.js";
+import { proofBody } from "./proof.js";
 import type { Proof } from "./types.js";
 
 /** The `KodamaApi` methods for sign-in, registration and sessions. */
