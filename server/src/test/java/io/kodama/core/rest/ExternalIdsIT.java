@@ -34,7 +34,7 @@ class ExternalIdsIT {
   /** The fields and parameters of the type {@code Id} that name neither a user nor a room. */
   private static final Set<String> OTHER_IDS =
       Set.of(
-          ("assistant_id call_id credential_id export_id file_ids import_id listener_id mapping_from"
+          ("address_id after assistant_id call_id credential_id export_id file_ids import_id listener_id mapping_from"
                   + " message_id scheduled_id webhook_id")
               .split(" "));
 
