@@ -214,7 +214,7 @@ test("the components recover from failed downloads of their code and texts", asy
 
   failing = /\/en-/;
   await page.waitForEvent("requestfailed", (request) => failing.test(request.url()));
-  failing = /ConversationView-/;
+  failing = /\/conversation-/;
   await page.getByRole("alert").getByText("This could not be loaded").first().waitFor();
   failing = /^$/;
 
