@@ -19,7 +19,7 @@ const EXCEPTIONS = {
   "features/signin/qr/QrScanner.tsx": "opens the camera",
   "features/voice/VoiceRecorder.tsx": "keeps the screen on",
   "features/voice/useRecorder.ts": "opens the microphone",
-  "public/KodamaProvider.tsx": "loads code",
+  "public/useRuntime.ts": "loads code",
   "requests/useLoad.ts": "is the hook",
   "ui/lazy.ts": "loads code",
 };

@@ -1,7 +1,6 @@
 import type { Mention, User } from "@kodama/client";
-import { RETRY_DELAY_MS } from "@kodama/ui/browser";
+import { hasUsername } from "@kodama/ui/text";
 import { useSyncExternalStore } from "react";
-import { hasUsername } from "./hasUsername";
 import { withMentions } from "./mentions";
 import type { Block, Inline, ParsedText, Range } from "./tree";
 
@@ -14,6 +13,8 @@ const HAS_HEADING = /^#/m;
 function hasMarkup(source: string, isNote: boolean): boolean {
   return MARKUP.test(source) || (isNote && HAS_HEADING.test(source));
 }
+
+const RETRY_DELAY_MS = 3_000;
 
 let parser: Parser | undefined;
 let loading: Promise<void> | undefined;

@@ -109,7 +109,9 @@ function Summary({ room, unread, subtitle }: Omit<RowProps, "replySeq">) {
           {room.archived && (
             <span className="flex shrink-0 items-center gap-1 text-xs text-ink-soft">
               <Archive size={12} aria-hidden="true" />
-              <span>{t("embedded.archived")}</span>
+              <span>
+                <span>{t("embedded.archived")}</span>
+              </span>
             </span>
           )}
           {unread > 0 && <UnreadBadge count={unread} />}

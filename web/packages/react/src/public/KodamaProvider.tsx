@@ -2,9 +2,9 @@ import type { Chat } from "@kodama/chat";
 import type { Message } from "@kodama/client";
 import { useStableCallback } from "@kodama/ui/browser";
 import { type ComponentType, type ReactNode, useEffect, useMemo, useState } from "react";
-import { useRuntime } from "../embedded/useRuntime.js";
 import { KodamaContext } from "./context.js";
 import type { MessageAction } from "./messageActions.js";
+import { useRuntime } from "./useRuntime.js";
 
 export interface KodamaProviderProps {
   /** The URL of the Kodama server, such as `https://chat.example.com`. */

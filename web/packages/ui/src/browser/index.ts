@@ -35,7 +35,7 @@ export {
   usePreferences,
   usePrefersRichText,
 } from "./preferences";
-export { RETRY_DELAY_MS, retryLoad } from "./retryLoad";
+export { retryLoad } from "./retryLoad";
 export {
   contextOf,
   type InboxRoute,

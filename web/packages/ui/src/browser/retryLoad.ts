@@ -1,4 +1,4 @@
-export const RETRY_DELAY_MS = 3_000;
+const RETRY_DELAY_MS = 3_000;
 
 /** Repeats a download until it succeeds. Stops, and never settles, once `onFailure` returns false. */
 export function retryLoad<T>(

@@ -1,5 +1,6 @@
 export { nameComparator } from "./collation";
 export { fold, matchRanges, matchRank } from "./fold";
+export { hasUsername } from "./hasUsername";
 export { initials } from "./initials";
 export { keywordRanges } from "./keywords";
 export { toRomaji } from "./romaji";

@@ -1,7 +1,7 @@
 import { isGroupMessage, type Room } from "@kodama/client";
 import { currentTranslator, type Translate, useT } from "@kodama/ui/i18n";
+import { hasUsername } from "@kodama/ui/text";
 import { useEffect } from "react";
-import { hasUsername } from "../../markdown/hasUsername";
 import type { Chat } from "../chat";
 import { useChat, useChatState } from "../context";
 import type { ChatState } from "./store";

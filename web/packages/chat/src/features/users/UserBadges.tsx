@@ -1,9 +1,9 @@
 import type { User } from "@kodama/client";
 import { host } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
+import { hasUsername } from "@kodama/ui/text";
 import { useChatState, useIsManaged } from "../../chat/context";
 import { usePlainText } from "../../content/useSummary";
-import { hasUsername } from "../../markdown/hasUsername";
 
 /** Shows a user's account badge, and the status emoji with its text as tooltip and accessible label. */
 export function StatusBadge({ userId }: { readonly userId: string }) {

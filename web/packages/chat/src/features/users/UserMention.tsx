@@ -1,7 +1,7 @@
 import { cx, userColor } from "@kodama/ui";
+import { hasUsername } from "@kodama/ui/text";
 import { useChatState } from "../../chat/context";
 import { nameOf } from "../../chat/store/names";
-import { hasUsername } from "../../markdown/hasUsername";
 import { opensProfile } from "./ProfileButton";
 
 const BUTTON = { role: "button", tabIndex: 0, "aria-haspopup": "dialog" } as const;

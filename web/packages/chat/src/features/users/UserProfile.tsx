@@ -1,10 +1,10 @@
 import type { UserProfile as Profile, User } from "@kodama/client";
 import { Avatar, userColor } from "@kodama/ui";
 import { useDates, useT } from "@kodama/ui/i18n";
+import { hasUsername } from "@kodama/ui/text";
 import type { ReactNode } from "react";
 import { useOnline } from "../../chat/store/names";
 import { InlineText } from "../../content/InlineText";
-import { hasUsername } from "../../markdown/hasUsername";
 import { useIsMarkedGuest } from "./UserBadges";
 import { useMinute } from "./useMinute";
 import { useProfile } from "./useProfile";

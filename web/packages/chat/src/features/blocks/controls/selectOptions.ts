@@ -1,7 +1,7 @@
 import type { BlockOption, Room } from "@kodama/client";
 import { type Translate, useT } from "@kodama/ui/i18n";
 import { useLoad } from "@kodama/ui/requests";
-import { matchRank } from "@kodama/ui/text";
+import { hasUsername, matchRank } from "@kodama/ui/text";
 import { useEffect } from "react";
 import type { Chat } from "../../../chat/chat";
 import { useChat, useChatState } from "../../../chat/context";
@@ -9,7 +9,6 @@ import { nameOfRoom } from "../../../chat/store/names";
 import { byActivity } from "../../../chat/store/rooms";
 import type { ChatState } from "../../../chat/store/store";
 import { useUsers } from "../../../chat/store/useUsers";
-import { hasUsername } from "../../../markdown/hasUsername";
 import type { Control } from "../controlsOf";
 
 /** The numbers listed at once. The search finds the others. */

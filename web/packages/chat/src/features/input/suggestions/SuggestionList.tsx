@@ -1,9 +1,9 @@
 import type { Room } from "@kodama/client";
 import { Avatar, cx } from "@kodama/ui";
 import { type Translate, useT } from "@kodama/ui/i18n";
+import { hasUsername } from "@kodama/ui/text";
 import { type Ref, type RefObject, useImperativeHandle, useLayoutEffect, useRef } from "react";
 import { usePlainText } from "../../../content/useSummary";
-import { hasUsername } from "../../../markdown/hasUsername";
 import { EmojiGlyph } from "../../emoji/EmojiGlyph";
 import { shortcutKey } from "../../integrations/bots/botShortcuts";
 import { ShortcutLabel } from "../../integrations/bots/ShortcutLabel";

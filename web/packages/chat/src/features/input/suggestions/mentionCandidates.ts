@@ -1,6 +1,5 @@
 import type { User } from "@kodama/client";
-import { fold, matchRank, toRomaji } from "@kodama/ui/text";
-import { hasUsername } from "../../../markdown/hasUsername";
+import { fold, hasUsername, matchRank, toRomaji } from "@kodama/ui/text";
 
 /** A mention target: a user, or all members of the room. */
 export type MentionCandidate = User | "all";

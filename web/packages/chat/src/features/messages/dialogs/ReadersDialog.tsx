@@ -2,9 +2,9 @@ import { isInRoom, type Message } from "@kodama/client";
 import { Dialog, DialogBody, SegmentedControl } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
 import { LoadMore, usePages } from "@kodama/ui/requests";
+import { hasUsername } from "@kodama/ui/text";
 import { useCallback, useState } from "react";
 import { useChat } from "../../../chat/context";
-import { hasUsername } from "../../../markdown/hasUsername";
 import type { MessageDialogProps } from "./openDialog";
 import { UserItem } from "./UserItem";
 

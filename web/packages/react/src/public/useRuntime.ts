@@ -1,7 +1,7 @@
 import { retryLoad } from "@kodama/ui/browser";
 import { unreachableText } from "@kodama/ui/i18n";
 import { useEffect, useState } from "react";
-import type { Kodama } from "../public/context";
+import type { Kodama } from "./context.js";
 
 /** Downloads the chat's code and the texts of a language, and retries until both have arrived. */
 export function useRuntime(language: string | undefined): Pick<Kodama, "runtime" | "loadFailure"> {
@@ -11,7 +11,7 @@ export function useRuntime(language: string | undefined): Pick<Kodama, "runtime"
     const chosen = language ?? document.documentElement.lang;
     let isCurrent = true;
     const load = async () => {
-      const loaded = await import("./runtime");
+      const loaded = await import("../embedded/runtime");
       if (isCurrent) {
         await loaded.switchLanguage(chosen);
         setRuntime(loaded);
