@@ -132,14 +132,14 @@ describe("MessageRow", () => {
     ]);
   });
 
-  it("offers to retry or discard a rejected message", () => {
+  it("offers to retry or discard a rejected message", async () => {
     const rejection = { code: "rate_limited", message: "too fast" };
     const { client } = show([], [entry({ clientId: "x", state: "refused", refusal: rejection })]);
     expect(delivery()).toBe("refused");
     expect(screen.getByText("You are sending too fast. Wait a moment.")).toBeInTheDocument();
     fireEvent.click(screen.getByRole("button", { name: "Resend" }));
     expect(client.retry).toHaveBeenCalledExactlyOnceWith("x");
-    fireEvent.click(screen.getByRole("button", { name: "Discard" }));
+    fireEvent.click(await screen.findByRole("button", { name: "Discard" }));
     expect(client.discard).not.toHaveBeenCalled();
     fireEvent.click(screen.getByRole("button", { name: "Discard" })); // in the confirmation
     expect(client.discard).toHaveBeenCalledExactlyOnceWith("x");
