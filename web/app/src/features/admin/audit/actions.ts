@@ -21,6 +21,8 @@ export const ACTIONS = [
   "delivery_reports_read",
   "directory_sync_stopped",
   "directory_synced",
+  "email_address_added",
+  "email_alias_changed",
   "emoji_deleted",
   "emoji_saved",
   "export_downloaded",
