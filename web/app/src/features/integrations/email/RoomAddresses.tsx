@@ -42,8 +42,8 @@ export function RoomAddresses({ room: { roomId } }: { readonly room: Room }) {
 
 function Address({ text }: { readonly text: string }) {
   return (
-    <p className="text-fine text-ink-soft">
-      <bdi translate="no" className="wrap-anywhere select-all">
+    <p className="flex items-center text-fine whitespace-nowrap text-ink-soft">
+      <bdi translate="no" className="truncate select-all" title={text}>
         {text}
       </bdi>
       <CopyButton text={text} />

@@ -6,7 +6,7 @@ public final class PlainTextLine {
   private PlainTextLine() {}
 
   /**
-   * Returns Markdown that displays a line with its indentation. Only its addresses become links.
+   * Returns Markdown that displays a line with its indentation. Only its URLs become links.
    *
    * @param line without a line break
    */

@@ -40,7 +40,7 @@ public record EmailContent(List<String> texts, boolean isCut) {
   private static final int MAX_NAME_LENGTH = 80;
   private static final int MAX_SUBJECT_LENGTH = 300;
 
-  /** An address that clients turn into a link, and in which nothing can hide. */
+  /** An address that clients display literally, and in which nothing can hide. */
   private static final Pattern ORDINARY_ADDRESS =
       Pattern.compile("(?i)[a-z0-9][\\w.+-]*+(?<![.-])@[a-z0-9-]++\\.[a-z0-9.-]*[a-z0-9]");
 

@@ -35,7 +35,7 @@ final class HtmlLinks {
       reveal(link, url, isHonest ? text : host, text);
     } else if (contact.matches()) {
       String target = contact.group(contact.group(2) == null ? 3 : 2);
-      // An address becomes a link by itself.
+      // An email address stays text, as in a plain email.
       reveal(link, contact.group(2) == null ? contact.group(1) : target, target, text);
     }
   }

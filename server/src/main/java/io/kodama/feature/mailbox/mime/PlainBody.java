@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Converts a text/plain body to Markdown. Only its quotes and addresses become markup. */
+/** Converts a text/plain body to Markdown. Only its quotes and URLs become markup. */
 final class PlainBody {
 
   private static final int MAX_QUOTE_DEPTH = 4;
