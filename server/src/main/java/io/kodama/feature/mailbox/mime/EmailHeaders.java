@@ -113,7 +113,7 @@ public final class EmailHeaders {
           .or(() -> senders.stream().findFirst())
           .map(sender -> new Sender(displayName(from, sender), sender.getAddress()))
           .orElse(new Sender("", ""));
-    } catch (AddressException e) {
+    } catch (AddressException | IndexOutOfBoundsException malformed) {
       return new Sender("", from);
     }
   }
@@ -156,10 +156,11 @@ public final class EmailHeaders {
     return raw(name).orElse("").split("[;\\s(]", 2)[0].toLowerCase(Locale.ROOT);
   }
 
+  /** Unfolds the values. {@code MimeUtility.unfold} would take quadratic time. */
   private Stream<String> values(String name) {
     return Stream.ofNullable(fields.getHeader(name))
         .flatMap(Stream::of)
-        .map(raw -> MimeUtility.unfold(raw).strip());
+        .map(raw -> raw.replace("\r\n", "").strip());
   }
 
   private List<String> ids(String name) {

@@ -108,7 +108,7 @@ public final class EmailParser {
       } else {
         isDamaged = true;
       }
-    } catch (MessagingException malformed) {
+    } catch (MessagingException | IndexOutOfBoundsException malformed) {
       isDamaged = true;
     }
   }

@@ -4,14 +4,16 @@ import jakarta.mail.MessagingException;
 import jakarta.mail.internet.ContentType;
 import jakarta.mail.internet.InternetHeaders;
 import jakarta.mail.internet.MimeBodyPart;
-import jakarta.mail.internet.MimeUtility;
 import jakarta.mail.internet.ParseException;
 import java.io.InputStream;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 
-/** An email or one of its parts. The body stays in the file. */
+/**
+ * An email or one of its parts. The body stays in the file. For some malformed headers, Angus Mail
+ * throws {@link IndexOutOfBoundsException}.
+ */
 final class MimePart extends MimeBodyPart {
 
   private final ContentType contentType;
@@ -19,14 +21,15 @@ final class MimePart extends MimeBodyPart {
   MimePart(InternetHeaders headers, InputStream sharedBody) throws MessagingException {
     super(headers, null);
     this.contentStream = sharedBody;
-    this.contentType = parse(MimeUtility.unfold(getContentType()));
+    this.contentType = parseType();
   }
 
   /** An invalid type counts as plain text (RFC 2045, 5.2). */
-  private static ContentType parse(String type) {
+  private ContentType parseType() throws MessagingException {
     try {
-      return new ContentType(type);
-    } catch (ParseException invalid) {
+      return new ContentType(getContentType());
+    } catch (ParseException | IndexOutOfBoundsException invalid) {
+      removeHeader("Content-Type");
       return new ContentType("text", "plain", null);
     }
   }
@@ -51,7 +54,7 @@ final class MimePart extends MimeBodyPart {
       return Optional.ofNullable(getFileName())
           .map(name -> EmailHeaders.decode(name).strip())
           .filter(name -> !name.isEmpty());
-    } catch (MessagingException invalid) {
+    } catch (MessagingException | IndexOutOfBoundsException invalid) {
       return Optional.empty();
     }
   }
