@@ -11,6 +11,7 @@ import io.kodama.app.TestServers;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.ValidatingApiClient;
+import io.kodama.feature.mailbox.mime.EmailHeaders;
 import io.kodama.local.KodamaProcess;
 import io.kodama.local.ServerProgram;
 import io.kodama.model.UserId;
@@ -195,7 +196,7 @@ class MailboxProcessIT {
     return (System.nanoTime() - start) / 1_000_000;
   }
 
-  /** Files with the same bytes are one email. */
+  /** Files with the same bytes are one email, unless only Postfix's stamp identifies them. */
   @Test
   @EnabledIfSystemProperty(named = SAMPLES, matches = ".+")
   void shouldPostEverySample() throws Exception {
@@ -203,10 +204,12 @@ class MailboxProcessIT {
     try (Stream<Path> files = Files.list(Path.of(System.getProperty(SAMPLES)))) {
       samples = files.sorted().toList();
     }
-    Set<ByteBuffer> distinct = new HashSet<>();
+    Set<Object> distinct = new HashSet<>();
     for (Path sample : samples) {
       byte[] email = Files.readAllBytes(sample);
-      distinct.add(ByteBuffer.wrap(email));
+      EmailHeaders headers = EmailHeaders.parse(email);
+      boolean isAnonymous = headers.messageId().isEmpty() && headers.first("Received").isEmpty();
+      distinct.add(isAnonymous ? sample : ByteBuffer.wrap(email));
       postfix.send(email, room.address());
     }
 
