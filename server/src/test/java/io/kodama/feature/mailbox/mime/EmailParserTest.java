@@ -35,8 +35,13 @@ class EmailParserTest extends EmailFiles {
                   "\nPlain",
                   "Content-Type: text/calendar\n\nBEGIN:VCALENDAR",
                   multipart("related", HTML + "\n<b>Rich</b><img src=cid:1>", IMAGE)),
-              "Content-Disposition: attachment; filename*=utf-8''%61.txt\n"
-                  + "Content-Transfer-Encoding: quoted-printable\n\na=3D=\nb\n",
+              """
+              Content-Disposition: attachment; filename*=utf-8''%61.txt
+              Content-Transfer-Encoding: quoted-printable
+
+              a=3D=
+              b
+              """,
               "\nFooter",
               FORWARDED);
 
