@@ -6,7 +6,6 @@ import { BUILD_TARGET } from "../build/browsers/versions.ts";
 import { compressed } from "../build/compressed.ts";
 import { emoji } from "../build/emoji.ts";
 import { directImports } from "../build/entries.ts";
-import { shortIconKeys } from "../build/icons.ts";
 import { withoutDisabledConstructs } from "../build/micromark.ts";
 import { selectors } from "../build/selectors.ts";
 import { FROM_SOURCES } from "../build/sources.ts";
@@ -24,7 +23,6 @@ export default defineConfig({
     react(),
     tailwindcss(),
     emoji(),
-    shortIconKeys(),
     withoutDisabledConstructs(),
     early(),
     texts(),

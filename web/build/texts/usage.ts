@@ -19,18 +19,11 @@ const LOADERS: Readonly<Record<string, AppPart>> = {
 /**
  * Maps each key to the first part whose code uses it. A template such as `role.${role}` uses every
  * key that it can produce. Unused keys are absent.
- *
- * @param ignored matches code that does not count as a use
  */
-export function findUsage(
-  entry: string,
-  keys: readonly string[],
-  ignored = /^/g,
-): Map<string, AppPart> {
+export function findUsage(entry: string, keys: readonly string[]): Map<string, AppPart> {
   const known = new Set(keys);
   const usage = new Map<string, AppPart>();
-  for (const [part, source] of modulesInLoadOrder(entry)) {
-    const code = source.replace(ignored, "");
+  for (const [part, code] of modulesInLoadOrder(entry)) {
     const add = (key: string) => usage.set(key, usage.get(key) ?? part);
     for (const [, key = ""] of code.matchAll(/"([\w.-]+)"/g)) {
       if (known.has(key)) {

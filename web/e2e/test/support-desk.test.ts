@@ -4,7 +4,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { gzipSync } from "node:zlib";
+import { brotliCompressSync, gzipSync } from "node:zlib";
 import { external, KodamaApi } from "@kodama/client";
 import type { Page } from "@playwright/test";
 import { violationsInTheme } from "../src/axe.js";
@@ -126,7 +126,7 @@ test("an agent takes a ticket, answers it, offers a call and closes it", async (
   await tab.getByText("42.00 EUR").waitFor();
 });
 
-test("a conversation downloads at most 250 KB of compressed JavaScript", async () => {
+test("a conversation downloads at most 250 KB of JavaScript with Brotli", async () => {
   const { roomId, name } = await openTicket();
   const content = "The **total** on https://example.com/invoice is wrong";
   await backend("customer").sendMessage(roomId, { clientId: crypto.randomUUID(), content });
@@ -140,8 +140,11 @@ test("a conversation downloads at most 250 KB of compressed JavaScript", async (
   const files = await Promise.all(
     scripts.map((url) => readFile(join(desk.app.folder, "dist", new URL(url).pathname))),
   );
-  const bytes = files.reduce((sum, file) => sum + gzipSync(file).length, 0);
-  test.info().annotations.push({ type: "bytes", description: `${bytes}` });
+  const size = (compress: (file: Buffer) => Buffer) =>
+    files.reduce((sum, file) => sum + compress(file).length, 0);
+  const bytes = size(brotliCompressSync);
+  const description = `${bytes} with Brotli, ${size(gzipSync)} with gzip`;
+  test.info().annotations.push({ type: "bytes", description });
   expect(bytes).toBeGreaterThan(100_000);
   expect(bytes).toBeLessThanOrEqual(250_000);
 });

@@ -6,17 +6,13 @@ import { checkBrowserSupport } from "../../build/browsers/plugin.ts";
 import { BUILD_TARGET } from "../../build/browsers/versions.ts";
 import { emoji } from "../../build/emoji.ts";
 import { directImports } from "../../build/entries.ts";
-import { shortIconKeys } from "../../build/icons.ts";
 import { withoutDisabledConstructs } from "../../build/micromark.ts";
 import { FROM_SOURCES } from "../../build/sources.ts";
 import { textsOf } from "../../build/texts/catalogs.ts";
 import { texts } from "../../build/texts/plugin.ts";
 import { findUsage } from "../../build/texts/usage.ts";
 import { CHUNK_GROUPS } from "./build/chunks.ts";
-import { deferredApis } from "./build/deferred-apis.ts";
-import { withoutEditorMessages } from "./build/editor-errors.ts";
 import { scopedStyles } from "./build/scope.ts";
-import { shortTextKeys } from "./build/short-keys.ts";
 import manifest from "./package.json" with { type: "json" };
 
 const entry = join(import.meta.dirname, "src/index");
@@ -44,15 +40,11 @@ export default defineConfig({
     react(),
     tailwindcss(),
     emoji(),
-    deferredApis(),
-    shortIconKeys(),
-    withoutEditorMessages(),
     withoutDisabledConstructs(),
     texts(
       (key) => usedTexts.has(key),
       (key) => usedTexts.get(key) !== "initial" || APP_TEXTS.test(key),
     ),
-    shortTextKeys(entry, [...usedTexts.keys()]),
     scopedStyles(),
     checkBrowserSupport(),
   ],
