@@ -11,19 +11,21 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /** A downloaded ZIP archive, with its files by name. */
-record DownloadedArchive(Map<String, byte[]> files) {
+public record DownloadedArchive(Map<String, byte[]> files) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** Downloads an archive as a user. */
-  static DownloadedArchive download(ApiUser person, String path) {
+  public static DownloadedArchive download(ApiUser person, String path) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(person.client().base() + Api.BASE + path))
             .header("Authorization", "Bearer " + person.token())
@@ -43,6 +45,13 @@ record DownloadedArchive(Map<String, byte[]> files) {
       throw new AssertionError(e);
     }
     return new DownloadedArchive(files);
+  }
+
+  /** Returns the contents of all files. */
+  public String text() {
+    return files.values().stream()
+        .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+        .collect(Collectors.joining("\n"));
   }
 
   JsonNode json(String name) {

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.TestResponse;
 import io.kodama.core.uploads.TestClamd;
+import io.kodama.feature.compliance.DownloadedArchive;
 import io.kodama.model.RoomId;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
@@ -260,6 +261,29 @@ class MailboxIT {
     assertThat(original)
         .contains("> old text", "+" + "0".repeat(token.length()) + "@")
         .doesNotContain(token);
+  }
+
+  @Test
+  void shouldKeepDeletedEmailOnlyInHoldAndExportNoSecretAddress() throws Exception {
+    String token = AddressTokens.find(room.address()).orElseThrow();
+    JsonNode deleted =
+        read(
+                room.email("deleted").body("zqxdeletedk").attach("a.txt", "zqxfilek"),
+                room.email("kept").body("zqxkeptk"))
+            .getFirst();
+    Map<String, String> held =
+        Map.of("room_id", deleted.path("room_id").asText(), "reason", "Case");
+    String hold = "/admin/holds/" + api.admin().post("/admin/holds", held).text("hold_id");
+
+    room.owner().delete(room.path() + "/messages/1");
+
+    assertThat(DownloadedArchive.download(api.admin(), hold + "/archive").text())
+        .contains("zqxdeletedk", "zqxfilek")
+        .doesNotContain(token);
+    String export = api.admin().post("/admin/exports").text("url").replace("/api/v1", "");
+    assertThat(DownloadedArchive.download(api.admin(), export).text())
+        .contains("zqxkeptk")
+        .doesNotContain("zqxdeletedk", "zqxfilek", token);
   }
 
   @Test
