@@ -39,7 +39,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {$ref: "#/components/schemas/NewRoomAddress"}
+            schema: {$ref: "#/components/schemas/RoomAddressRequest"}
             examples:
               support: {value: {name: Support}}
       responses:
@@ -240,7 +240,7 @@ components:
       properties:
         available: {type: boolean, description: "Whether a mailbox is configured. Without one, no address receives email."}
         addresses: {type: array, items: {$ref: "#/components/schemas/RoomAddress"}}
-    NewRoomAddress:
+    RoomAddressRequest:
       type: object
       required: [name]
       properties:

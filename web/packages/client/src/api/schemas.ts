@@ -2240,11 +2240,6 @@ export interface NewRoom {
   readonly memberExternalIds?: readonly string[] | undefined;
 }
 
-export interface NewRoomAddress {
-  /** The name of the bot account that posts the emails. */
-  readonly name: string;
-}
-
 export interface NewScheduledMessage extends NewMessage {
   /** A room ID. A backend can also send `external:` and the room's external ID. */
   readonly roomId: string;
@@ -2949,6 +2944,11 @@ export interface RoomAddressList {
   /** Whether a mailbox is configured. Without one, no address receives email. */
   readonly available: boolean;
   readonly addresses: readonly RoomAddress[];
+}
+
+export interface RoomAddressRequest {
+  /** The name of the bot account that posts the emails. */
+  readonly name: string;
 }
 
 /** A command that is available in a room. */

@@ -2,7 +2,7 @@ import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { roomPath } from "../paths.js";
-import type { NewRoomAddress, RoomAddress, RoomAddressList } from "../schemas.js";
+import type { RoomAddress, RoomAddressList, RoomAddressRequest } from "../schemas.js";
 
 /** The `KodamaApi` methods for a room's email addresses. They require a room admin. */
 export abstract class MailboxMethods extends ApiBase {
@@ -13,7 +13,7 @@ export abstract class MailboxMethods extends ApiBase {
   /** Creates a secret address, and the incoming webhook that posts its email. */
   addRoomAddress(
     roomId: string,
-    address: NewRoomAddress,
+    address: RoomAddressRequest,
     options?: CallOptions,
   ): Promise<RoomAddress> {
     return this.http.post(addressesPath(roomId), toWire(address), options);

@@ -98,7 +98,7 @@ class ConfigFileTest {
     "http.prot, http.port",
     "HTTP.Port, http.port",
     "idleTimeout, http.idle-timeout or streams.idle-timeout",
-    "port, http.port or mail.port",
+    "port, http.port or mail.port or mailbox.port",
     "data, data.dir",
     "http.tls-cert, http.tls-certificate",
     "redis.ulr, redis.url",

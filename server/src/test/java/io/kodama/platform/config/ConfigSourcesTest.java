@@ -122,7 +122,7 @@ class ConfigSourcesTest {
 
     assertThatThrownBy(() -> SettingsCatalog.sources().file(file).load())
         .hasMessageContaining("port: unknown setting")
-        .hasMessageContaining("did you mean http.port or mail.port?");
+        .hasMessageContaining("did you mean http.port or mail.port or mailbox.port?");
   }
 
   @Test
