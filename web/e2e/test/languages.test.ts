@@ -68,5 +68,5 @@ test("shows the widget in the browser's language and direction", async () => {
   await page.goto("/embed/room.html");
 
   await page.getByText(arabic["embedded.connecting"]).waitFor();
-  await expect(page.locator(".kodama > [lang=ar]")).toHaveAttribute("dir", "rtl");
+  await expect(page.locator(".kodama [lang=ar]")).toHaveAttribute("dir", "rtl");
 });
