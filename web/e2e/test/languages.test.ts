@@ -69,4 +69,5 @@ test("shows the widget in the browser's language and direction", async () => {
 
   await page.getByText(arabic["embedded.connecting"]).waitFor();
   await expect(page.locator(".kodama [lang=ar]")).toHaveAttribute("dir", "rtl");
+  await expect(page.getByRole("main")).toHaveCSS("direction", "rtl");
 });

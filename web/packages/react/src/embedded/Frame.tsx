@@ -35,7 +35,12 @@ function TranslatedFrame({ chat, connection, showsStatus, children }: Props) {
     signed_out: t("embedded.signedOut"),
   }[connection];
   return (
-    <div lang={language} dir={directionOf(language)} className="flex min-w-0 flex-1 flex-col">
+    <div
+      data-frame
+      lang={language}
+      dir={directionOf(language)}
+      className="flex min-w-0 flex-1 flex-col"
+    >
       {showsStatus && (
         <div role="status">
           {status && (
