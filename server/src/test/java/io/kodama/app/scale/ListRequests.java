@@ -27,6 +27,9 @@ final class ListRequests {
   private static final String ORDER_FILTERS = "(order|state|preview)=.*";
   private static final Set<String> PAGING = Set.of("limit", "cursor");
 
+  /** Selects one item, and excludes sorting and filters. */
+  private static final String LOOKUP = "external_id=";
+
   /**
    * The values of the parameters that are neither enums nor booleans, by name or by operation and
    * name. A filter has a common and a rare value.
@@ -95,6 +98,8 @@ final class ListRequests {
     for (String parameter : required) {
       plain = plain.with(parameter);
     }
+    List<String> lookups = filters.stream().filter(filter -> filter.startsWith(LOOKUP)).toList();
+    filters.removeAll(lookups);
     List<Request> requests = new ArrayList<>();
     for (Request sorted :
         sorts.isEmpty() ? List.of(plain) : sorts.stream().map(plain::with).toList()) {
@@ -104,6 +109,7 @@ final class ListRequests {
           .filter(filter -> allFilters || filter.matches(ORDER_FILTERS))
           .forEach(filter -> requests.add(sorted.with(filter)));
     }
+    lookups.stream().map(plain::with).forEach(requests::add);
     return requests;
   }
 

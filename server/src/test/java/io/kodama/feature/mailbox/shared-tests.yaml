@@ -38,6 +38,9 @@ request_types:
   setMailboxAlias: io.kodama.feature.mailbox.MailboxRoutes$Alias
   testMailbox: io.kodama.core.settings.ConfigChange
 
+list_parameters:
+  listMailboxAddresses.after: '1'
+
 ungated_routes:
   POST /admin/mailbox/test: stores nothing
   DELETE /rooms/:room_id/email-addresses/:address_id: deletes an incoming webhook, as the previous release can
