@@ -12,7 +12,7 @@ try {
   process.chdir(import.meta.dirname);
   const archives = run("npm pack --silent ../../web/packages/client ../../web/packages/react");
   run(`npm install --no-save ${archives.trim().replaceAll("\n", " ")}`);
-  run("npx vite build");
+  run("npx vite build --logLevel error");
   await import("./backend.ts");
 } catch (error) {
   console.error(error.message);
