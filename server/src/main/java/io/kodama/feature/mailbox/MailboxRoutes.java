@@ -78,13 +78,24 @@ record MailboxRoutes(
                 () ->
                     ApiException.invalid(
                         "alias must be a complete email address, such as support@example.com"));
-    addresses.setAlias(id, alias.toLowerCase(Locale.ROOT));
+    changeAlias(id, alias.toLowerCase(Locale.ROOT));
     connection.checkSoon();
     return ApiResponse.noContent();
   }
 
   private ApiResponse removeAlias(ApiRequest request) {
-    addresses.setAlias(request.idInPath("address_id"), null);
+    changeAlias(request.idInPath("address_id"), null);
     return ApiResponse.noContent();
+  }
+
+  private void changeAlias(long id, @Nullable String alias) {
+    try {
+      if (!addresses.setAlias(id, alias)) {
+        throw ApiException.notFound("address");
+      }
+    } catch (RoomAddressStore.AliasTakenException e) {
+      throw ApiException.of(
+          ApiException.Code.TAKEN, "Another address has this alias. Remove it there first.");
+    }
   }
 }

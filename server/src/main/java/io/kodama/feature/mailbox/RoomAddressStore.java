@@ -1,7 +1,6 @@
 package io.kodama.feature.mailbox;
 
 import io.kodama.core.audit.AuditLogWriter;
-import io.kodama.core.rest.ApiException;
 import io.kodama.feature.integrations.incoming.IncomingWebhookStore;
 import io.kodama.feature.integrations.incoming.IncomingWebhookStore.IncomingWebhook;
 import io.kodama.model.RoomId;
@@ -85,22 +84,31 @@ record RoomAddressStore(Database database, InstantSource clock) {
         .all(RoomAddressStore::read);
   }
 
+  /** Another address has the alias. */
+  static final class AliasTakenException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    AliasTakenException(SQLException cause) {
+      super(cause);
+    }
+  }
+
   /**
-   * Replaces or removes an alias.
+   * Replaces or removes an alias. Returns false if the address does not exist.
    *
-   * @throws ApiException if the address does not exist, or another one has the alias
+   * @throws AliasTakenException if another address has the alias
    */
-  void setAlias(long id, @Nullable String alias) {
-    database.transact(
+  boolean setAlias(long id, @Nullable String alias) {
+    return database.transact(
         "set an email alias",
         connection -> {
           Locked before =
               LOCK.on(connection)
                   .set("webhook_id", id)
                   .one(row -> new Locked(new RoomId(row.getLong(1)), row.getString(2)))
-                  .orElseThrow(() -> ApiException.notFound("address"));
-          if (Objects.equals(before.alias(), alias)) {
-            return false;
+                  .orElse(null);
+          if (before == null || Objects.equals(before.alias(), alias)) {
+            return before != null;
           }
           try {
             SET_ALIAS
@@ -112,9 +120,7 @@ record RoomAddressStore(Database database, InstantSource clock) {
                 .update();
           } catch (SQLException e) {
             if (UNIQUE_VIOLATION.equals(e.getSQLState())) {
-              throw ApiException.of(
-                  ApiException.Code.TAKEN,
-                  "Another address has this alias. Remove it there first.");
+              throw new AliasTakenException(e);
             }
             throw e;
           }
