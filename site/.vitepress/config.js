@@ -47,7 +47,7 @@ export default defineConfig({
     logo: "/kodama.svg",
     sidebar: sidebar(),
     outline: [2, 3],
-    search: { provider: "local", options: indexing(base) },
+    search: { provider: "local", options: indexing() },
   },
   // The search index is one large chunk, which loads when the search opens.
   vite: { build: { chunkSizeWarningLimit: 4000 } },

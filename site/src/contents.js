@@ -1,10 +1,7 @@
 // Reads the manual's index, docs/README.md.
 import { INDEX, read, resolveLink } from "./pages.js";
 
-/**
- * One entry for each page in the first column of a table: its `title`, its `source`, the `summary`
- * from the second column, and the `headings` above the table.
- */
+/** One entry for each listed page: its `title`, its `source`, and the `headings` above it. */
 export const CONTENTS = [];
 
 let headings = [];
@@ -13,9 +10,8 @@ for (const line of read(INDEX).split("\n")) {
   if (heading) {
     headings = level === "##" ? [heading] : [headings[0], heading];
   }
-  const [, pages = "", summary] = /^\|([^|]*)\|([^|]*)/.exec(line) ?? [];
-  for (const [, title, path] of pages.matchAll(/\[(.+?)]\(([^)#]+\.md)\)/g)) {
-    const source = resolveLink(INDEX, path);
-    CONTENTS.push({ title, source, summary: summary.replace(/]\(.*?\)/g, ""), headings });
+  const [, title, path] = /^- \[(.+?)]\(([^)#]+\.md)\)/.exec(line) ?? [];
+  if (path) {
+    CONTENTS.push({ title, source: resolveLink(INDEX, path), headings });
   }
 }
