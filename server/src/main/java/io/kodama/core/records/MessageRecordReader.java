@@ -18,11 +18,11 @@ public record MessageRecordReader(MessageChangeStore changes) {
 
   private static final int PAGE_SIZE = 1_000;
 
-  /** Adds the responses to a message. A message without responses costs no query. */
+  /** Adds the responses to a message. Reactions whose users the message lists cost no query. */
   public MessageRecord read(Message message) {
     List<Response> responses = new ArrayList<>();
     for (Reaction one : message.revision().reactions()) {
-      reactors(message, one.reaction())
+      reactors(message, one)
           .forEach(user -> responses.add(Response.reaction(user, one.reaction())));
     }
     changes
@@ -31,12 +31,16 @@ public record MessageRecordReader(MessageChangeStore changes) {
     return new MessageRecord(message, responses);
   }
 
-  private List<UserId> reactors(Message message, String reaction) {
+  private List<UserId> reactors(Message message, Reaction reaction) {
+    if (reaction.count() == reaction.userIds().size()) {
+      return reaction.userIds().reversed();
+    }
     List<UserId> users = new ArrayList<>();
     String cursor = null;
     do {
       Slice<UserId> page =
-          changes.listReactors(message.roomId(), message.seq(), reaction, cursor, PAGE_SIZE);
+          changes.listReactors(
+              message.roomId(), message.seq(), reaction.reaction(), cursor, PAGE_SIZE);
       users.addAll(page.items());
       cursor = page.nextCursor();
     } while (cursor != null);

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.feature.emoji.CustomEmojiService;
 import io.kodama.feature.emoji.CustomEmojiStore;
 import io.kodama.feature.importexport.exports.ExportScope;
 import io.kodama.feature.importexport.exports.OutputFormat;
 import io.kodama.feature.importexport.imports.TestZips;
+import io.kodama.model.Draft;
 import io.kodama.model.DraftBuilder;
 import io.kodama.model.EmojiName;
 import io.kodama.model.Message;
@@ -26,7 +28,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -140,6 +144,49 @@ class ExportFormatsIT {
         .containsExactly("@jo @" + usernames.get(2) + "!", "x".repeat(16_383));
     assertThat(zip.get("omitted.txt"))
         .contains(":了解:", "yatta", "System is now user-", "truncated");
+  }
+
+  /** The export reads 1,000 messages at a time. */
+  @Test
+  void shouldNestRepliesFromAnyPage() throws Exception {
+    Message open = team.send(room, jo, "text", "open");
+    Message deleted = team.send(room, jo, "text", "deleted");
+    reply(open, "first");
+    reply(deleted, "orphan");
+    team.change(reply(open, "regretted"), jo, new Change.Delete());
+    team.change(deleted, jo, new Change.Delete());
+    Message large = team.send(room, jo, "text", "large");
+    List<Draft> many = IntStream.range(0, 1_100).mapToObj(i -> draft(large, "r" + i)).toList();
+    team.stores.messages().append(many);
+    reply(open, "late");
+    reply(team.send(room, jo, "text", "last"), "near");
+
+    List<List<String>> threads = new ArrayList<>();
+    String posts =
+        TestZips.read(team.export(OutputFormat.MATTERMOST, ExportScope.SERVER)).get("import.jsonl");
+    for (String line : Objects.requireNonNull(posts).lines().toList()) {
+      if (JSON.readTree(line).get("post") instanceof ObjectNode post) {
+        threads.add(post.findValuesAsText("message"));
+      }
+    }
+
+    assertThat(threads)
+        .containsExactly(
+            List.of("open", "first", "late"),
+            List.of("orphan"),
+            Stream.concat(Stream.of("large"), many.stream().map(Draft::content)).toList(),
+            List.of("last", "near"));
+  }
+
+  private Message reply(Message root, String text) {
+    return team.send(draft(root, text));
+  }
+
+  private Draft draft(Message root, String text) {
+    return new DraftBuilder(room, jo, text, team.now())
+        .clientId(UUID.randomUUID())
+        .placement(new Placement(null, root.seq(), false, false))
+        .build();
   }
 
   @Test

@@ -32,6 +32,9 @@ final class ExportArchive implements AutoCloseable {
   /** Lists what the export omits. Only present if it omits something. */
   static final String REPORT_ENTRY = "omitted.txt";
 
+  /** At the default of 6, compression takes as long as the rest of an export. */
+  private static final int COMPRESSION_LEVEL = 3;
+
   /** Opens the content of an entry. Returns empty if the content no longer exists. */
   interface Content {
     Optional<InputStream> open() throws IOException;
@@ -53,6 +56,7 @@ final class ExportArchive implements AutoCloseable {
   ExportArchive(
       OutputStream out, ExportDependencies ports, String folder, ExportOmissions omissions) {
     this.zip = new AbortableZipStream(new BufferedOutputStream(out));
+    zip.setLevel(COMPRESSION_LEVEL);
     this.blobStore = ports.blobStore();
     this.scanner = ports.scanner();
     this.emoji = ports.emoji();

@@ -66,7 +66,9 @@ final class ExportedUsers {
   }
 
   Account get(UserId user) {
-    load(List.of(user));
+    if (!known.containsKey(user)) {
+      load(List.of(user));
+    }
     return Objects.requireNonNull(known.get(user));
   }
 

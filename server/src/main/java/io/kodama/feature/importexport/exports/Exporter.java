@@ -2,11 +2,6 @@ package io.kodama.feature.importexport.exports;
 
 import io.kodama.core.records.MessageRecord;
 import io.kodama.core.records.MessageRecordReader;
-import io.kodama.core.store.MessageFields;
-import io.kodama.core.store.MessagePage;
-import io.kodama.core.store.MessageSelection;
-import io.kodama.core.store.PageRange;
-import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore.Member;
 import io.kodama.feature.emoji.CustomEmojiStore.Emoji;
 import io.kodama.model.Message;
@@ -19,9 +14,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -33,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Exporter {
 
-  private static final int PAGE_SIZE = 200;
+  private static final int MEMBER_PAGE_SIZE = 200;
 
   /** Progress is reported after this many messages. */
   private static final int PROGRESS_INTERVAL = 5_000;
@@ -140,13 +133,16 @@ public final class Exporter {
     exportedUsers.load(memberIds);
     visibleMembers = scope == ExportScope.MEMBER ? Set.copyOf(memberIds) : null;
     writer.startRoom(room, members);
-    for (Message message : messagesOf(room.roomId(), null)) {
-      boolean isReplyOrDeleted = message.placement().threadSeq() != null || message.isDeleted();
-      if (!writer.isNested() || !isReplyOrDeleted) {
-        writer.writeMessage(toExported(message, writer.isNested()));
-      } else if (message.isDeleted()) {
-        for (ExportWriter.ExportedMessage reply : replies(message)) {
-          writer.writeMessage(reply); // the root of their thread was deleted
+    for (ExportPage page : ExportPage.ofRoom(ports.messages(), room.roomId())) {
+      for (Message message : page.messages()) {
+        if (!writer.isNested()) {
+          writer.writeMessage(toExported(message, List.of()));
+        } else if (message.isDeleted()) {
+          for (ExportWriter.ExportedMessage reply : replies(message, page)) {
+            writer.writeMessage(reply); // the root of their thread was deleted
+          }
+        } else if (message.placement().threadSeq() == null) {
+          writer.writeMessage(toExported(message, replies(message, page)));
         }
       }
     }
@@ -156,14 +152,15 @@ public final class Exporter {
     List<Member> members = new ArrayList<>();
     String cursor = null;
     do {
-      Slice<Member> page = ports.rooms().listMembers(room, cursor, PAGE_SIZE);
+      Slice<Member> page = ports.rooms().listMembers(room, cursor, MEMBER_PAGE_SIZE);
       members.addAll(page.items());
       cursor = page.nextCursor();
     } while (cursor != null);
     return members;
   }
 
-  private ExportWriter.ExportedMessage toExported(Message message, boolean withReplies) {
+  private ExportWriter.ExportedMessage toExported(
+      Message message, Iterable<ExportWriter.ExportedMessage> replies) {
     // Only the Kodama format keeps the positions of deleted messages. No format counts them.
     if (!message.isDeleted()) {
       current = new Progress(current.rooms(), current.totalRooms(), current.messages() + 1);
@@ -173,64 +170,17 @@ public final class Exporter {
     }
     MessageRecord record = new MessageRecordReader(ports.changes()).read(message);
     return new ExportWriter.ExportedMessage(
-        visibleMembers == null ? record : record.visibleToMember(visibleMembers),
-        withReplies ? replies(message) : List.of());
+        visibleMembers == null ? record : record.visibleToMember(visibleMembers), replies);
   }
 
-  private Iterable<ExportWriter.ExportedMessage> replies(Message message) {
-    if (message.revision().replies() == null) {
+  private Iterable<ExportWriter.ExportedMessage> replies(Message root, ExportPage page) {
+    if (root.revision().replies() == null) {
       return List.of();
     }
-    Iterable<Message> thread =
-        messagesOf(message.roomId(), new MessageSelection.InThread(message.seq()));
+    Iterable<Message> thread = page.repliesTo(root);
     return () ->
         StreamSupport.stream(thread.spliterator(), false)
-            .filter(reply -> reply.seq() != message.seq() && !reply.isDeleted())
-            .map(reply -> toExported(reply, false))
+            .map(reply -> toExported(reply, List.of()))
             .iterator();
-  }
-
-  /** Returns messages in order, read one page at a time. */
-  private Iterable<Message> messagesOf(RoomId room, @Nullable MessageSelection selection) {
-    return () -> new MessageIterator(room, selection);
-  }
-
-  private final class MessageIterator implements Iterator<Message> {
-
-    private final RoomId room;
-    private final @Nullable MessageSelection selection;
-    private List<Message> page = List.of();
-    private int index;
-    private long after;
-    private boolean hasMore = true;
-
-    MessageIterator(RoomId room, @Nullable MessageSelection selection) {
-      this.room = room;
-      this.selection = selection;
-    }
-
-    @Override
-    public boolean hasNext() {
-      while (index == page.size() && hasMore) {
-        PageRange range = new PageRange.After(after);
-        MessagePage next =
-            ports
-                .messages()
-                .readPage(room, selection, range, PAGE_SIZE, RoomHead.START, MessageFields.ALL);
-        page = next.messages();
-        index = 0;
-        hasMore = next.hasMore() && !page.isEmpty();
-        after = page.isEmpty() ? after : page.getLast().seq();
-      }
-      return index < page.size();
-    }
-
-    @Override
-    public Message next() {
-      if (!hasNext()) {
-        throw new NoSuchElementException();
-      }
-      return page.get(index++);
-    }
   }
 }

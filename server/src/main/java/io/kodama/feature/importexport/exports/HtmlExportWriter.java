@@ -169,7 +169,7 @@ final class HtmlExportWriter implements ExportWriter {
   }
 
   private String timeElement(Instant at) {
-    return "<time datetime=\"%s\">%s</time>".formatted(at, time.format(at));
+    return "<time datetime=\"" + at + "\">" + time.format(at) + "</time>";
   }
 
   private String attachmentHtml(Attachment file) throws IOException {

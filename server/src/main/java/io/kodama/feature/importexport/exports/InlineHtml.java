@@ -62,7 +62,7 @@ final class InlineHtml {
       openAt(at);
       Name name = names.get(at);
       if (name == null) {
-        html.append(escaped(String.valueOf(syntax.shownAt(at))));
+        appendEscaped(html, syntax.shownAt(at));
       } else {
         // An isolated mention does not set the direction of its line.
         html.append(
@@ -117,9 +117,20 @@ final class InlineHtml {
   }
 
   static String escaped(String text) {
-    return text.replace("&", "&amp;")
-        .replace("<", "&lt;")
-        .replace(">", "&gt;")
-        .replace("\"", "&quot;");
+    StringBuilder html = new StringBuilder(text.length());
+    for (int at = 0; at < text.length(); at++) {
+      appendEscaped(html, text.charAt(at));
+    }
+    return html.toString();
+  }
+
+  private static void appendEscaped(StringBuilder html, char c) {
+    switch (c) {
+      case '&' -> html.append("&amp;");
+      case '<' -> html.append("&lt;");
+      case '>' -> html.append("&gt;");
+      case '"' -> html.append("&quot;");
+      default -> html.append(c);
+    }
   }
 }
