@@ -2,13 +2,10 @@ package io.kodama.feature.usage;
 
 import io.kodama.core.presence.Presence;
 import io.kodama.core.rest.TimedWaits;
-import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.Range;
 import io.kodama.feature.attachments.StorageUsageStore;
 import io.kodama.feature.usage.UsageStore.Activity;
-import io.kodama.model.Message;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.jobs.ItemGuard;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -16,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Gatherers;
@@ -26,11 +24,12 @@ import java.util.stream.Gatherers;
  */
 record UsageRecorder(UsageStore store, Presence presence, InstantSource clock) {
 
-  private static final int BATCH_SIZE = 1_000;
+  private static final int USER_BATCH_SIZE = 1_000;
+  private static final int MESSAGE_BATCH_SIZE = 5_000;
   private static final Duration PRESENCE_TIMEOUT = Duration.ofSeconds(2);
 
   /**
-   * Updates the statistics from about {@code maxMessages} messages, and returns whether none is
+   * Updates the statistics from up to {@code maxMessages} messages, and returns whether none is
    * left.
    */
   boolean update(int maxMessages) {
@@ -38,15 +37,15 @@ record UsageRecorder(UsageStore store, Presence presence, InstantSource clock) {
   }
 
   /** Like {@link #update(int)}, for the background job. */
-  void update(int maxMessages, ItemGuard guard) {
-    updateWith(
+  boolean update(int maxMessages, ItemGuard guard) {
+    return updateWith(
         maxMessages,
         batch ->
             guard.run(
                 batch,
                 range -> "room " + range.roomId(),
                 this::count,
-                skipped -> store.addMessages(skipped, List.of())));
+                skipped -> store.addMessages(skipped, Map.of())));
   }
 
   private boolean updateWith(int maxMessages, Consumer<List<Range>> counter) {
@@ -84,28 +83,25 @@ record UsageRecorder(UsageStore store, Presence presence, InstantSource clock) {
   }
 
   private static List<List<UserId>> batches(List<UserId> users) {
-    return users.stream().gather(Gatherers.windowFixed(BATCH_SIZE)).toList();
+    return users.stream().gather(Gatherers.windowFixed(USER_BATCH_SIZE)).toList();
   }
 
   private boolean countMessages(int maxMessages, Consumer<List<Range>> counter) {
-    Deque<Range> uncounted = new ArrayDeque<>(store.listUncounted(maxMessages + BATCH_SIZE));
-    for (int read = 0; read < maxMessages && !uncounted.isEmpty(); read += BATCH_SIZE) {
-      counter.accept(takeBatch(uncounted));
+    Deque<Range> uncounted = new ArrayDeque<>(store.listUncounted(maxMessages + 1));
+    for (int left = maxMessages; left > 0 && !uncounted.isEmpty(); left -= MESSAGE_BATCH_SIZE) {
+      counter.accept(takeBatch(uncounted, Math.min(left, MESSAGE_BATCH_SIZE)));
     }
     return uncounted.isEmpty();
   }
 
   private void count(List<Range> batch) {
-    // The batch size bounds the read, because it loads no text.
-    List<Message> messages =
-        ReadBudget.exempt(() -> store.database().messages().read(batch, MessageFields.METADATA));
-    store.addMessages(batch, messages);
+    store.addMessages(batch, store.database().messages().countByAuthorAndDay(batch));
   }
 
-  /** Removes the first {@link #BATCH_SIZE} positions from the queue. */
-  private static List<Range> takeBatch(Deque<Range> queue) {
+  /** Removes the first positions from the queue. */
+  private static List<Range> takeBatch(Deque<Range> queue, int size) {
     List<Range> batch = new ArrayList<>();
-    long free = BATCH_SIZE;
+    long free = size;
     while (free > 0 && !queue.isEmpty()) {
       Range range = queue.removeFirst();
       long end = Math.min(range.upTo(), range.after() + free);

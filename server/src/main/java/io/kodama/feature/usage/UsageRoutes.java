@@ -14,14 +14,18 @@ import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports the usage statistics, after bringing them up to date. */
-record UsageRoutes(UsageStore store, UsageRecorder recorder, InstantSource clock)
+/**
+ * Reports the usage statistics, after counting the newest messages.
+ *
+ * @param catchUp starts counting a larger backlog in the background
+ */
+record UsageRoutes(UsageStore store, UsageRecorder recorder, Runnable catchUp, InstantSource clock)
     implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(UsageRoutes.class);
   private static final long DEFAULT_DAYS = 30;
   private static final int MAX_DAYS = 366;
-  private static final int MAX_MESSAGES_PER_REQUEST = 50_000;
+  private static final int MAX_MESSAGES_PER_REQUEST = 5_000;
 
   record UsageResponse(List<UsageStore.Day> days, long activeUsers, boolean complete) {}
 
@@ -36,6 +40,9 @@ record UsageRoutes(UsageStore store, UsageRecorder recorder, InstantSource clock
       throw ApiException.invalid("days must be between 1 and " + MAX_DAYS);
     }
     boolean complete = tryUpdate();
+    if (!complete) {
+      catchUp.run();
+    }
     Instant now = clock.instant();
     return ApiResponse.ok(
         new UsageResponse(

@@ -3,7 +3,7 @@ package io.kodama.feature.usage;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.store.Range;
 import io.kodama.core.store.postgres.ChatDatabase;
-import io.kodama.model.Message;
+import io.kodama.core.store.postgres.StoredMessages.AuthorDay;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
@@ -12,7 +12,6 @@ import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +86,7 @@ record UsageStore(ChatDatabase database) {
   }
 
   /** Counts the messages of these ranges and their authors, unless another process has done so. */
-  void addMessages(List<Range> ranges, List<Message> messages) {
+  void addMessages(List<Range> ranges, Map<AuthorDay, Long> messages) {
     database.transact(
         "count messages",
         connection -> {
@@ -101,12 +100,12 @@ record UsageStore(ChatDatabase database) {
                       .setLongs("ends", ranges, Range::upTo)
                       .all(row -> new RoomId(row.getLong(1))));
           Map<Activity, Long> counts = new HashMap<>();
-          for (Message message : messages) {
-            if (claimed.contains(message.roomId())) {
-              Instant day = message.timestamp().truncatedTo(ChronoUnit.DAYS);
-              counts.merge(new Activity(message.userId(), day), 1L, Long::sum);
-            }
-          }
+          messages.forEach(
+              (key, count) -> {
+                if (claimed.contains(key.room())) {
+                  counts.merge(new Activity(key.author(), key.day()), count, Long::sum);
+                }
+              });
           List<Activity> authors = List.copyOf(counts.keySet());
           ADD_MESSAGES
               .on(connection)

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.core.presence.Presence;
-import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.Range;
 import io.kodama.core.store.postgres.StoreFixture;
 import io.kodama.feature.usage.UsageStore.Day;
@@ -72,8 +71,7 @@ class UsageIT {
       List<Range> ofOtherNode = store.listUncounted(10);
 
       assertThat(recorder.update(1_000)).isFalse();
-      store.addMessages(
-          ofOtherNode, stores.database.messages().read(ofOtherNode, MessageFields.METADATA));
+      store.addMessages(ofOtherNode, stores.database.messages().countByAuthorAndDay(ofOtherNode));
       assertThat(recorder.update(1_000)).isTrue();
       assertThat(recorder.update(1_000)).isTrue();
 

@@ -16,9 +16,11 @@ import io.kodama.platform.db.Database.Work;
 import io.kodama.platform.db.PooledQuery;
 import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -40,6 +42,7 @@ public record StoredMessages(ChatDatabase database) {
 
   private static final Sql SCAN_MESSAGES = Sql.of("scan_messages");
   private static final Sql SCAN_REACTIONS = Sql.of("scan_reactions");
+  private static final Sql COUNT_DAILY_MESSAGES = Sql.of("count_daily_messages");
   private static final Sql LIST_CHANGED_MESSAGES = Sql.of("list_changed_messages");
   private static final Sql LIST_USER_MESSAGE_SEQS = Sql.of("list_user_message_seqs");
 
@@ -109,6 +112,34 @@ public record StoredMessages(ChatDatabase database) {
       }
     }
     return found;
+  }
+
+  /**
+   * An author's messages of one day in a room.
+   *
+   * @param day the start of the day in UTC
+   */
+  public record AuthorDay(RoomId room, UserId author, Instant day) {}
+
+  /** Counts the messages of ranges of up to 10,000 positions, including deleted ones. */
+  public Map<AuthorDay, Long> countByAuthorAndDay(Collection<Range> ranges) {
+    if (database.remote() == null) {
+      return bind(database.query(COUNT_DAILY_MESSAGES), ranges)
+          .toMap(
+              row ->
+                  new AuthorDay(
+                      new RoomId(row.getLong(1)),
+                      new UserId(row.getLong(2)),
+                      SqlValues.instant(row, 3)),
+              row -> row.getLong(4));
+    }
+    // The ranges bound the read, because it loads no text.
+    return ReadBudget.exempt(() -> read(ranges, MessageFields.METADATA)).stream()
+        .map(
+            one ->
+                new AuthorDay(
+                    one.roomId(), one.userId(), one.timestamp().truncatedTo(ChronoUnit.DAYS)))
+        .collect(Collectors.groupingBy(day -> day, Collectors.counting()));
   }
 
   /** Returns the reader for the newest messages and unread counts of many ranges. */

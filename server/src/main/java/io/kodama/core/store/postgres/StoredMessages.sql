@@ -14,6 +14,13 @@ ORDER BY m.seq
 SELECT seq, reaction FROM reactions
 WHERE room_id = :room_id AND seq > :after AND seq <= :up_to AND user_id = :user_id AND is_on ORDER BY seq, reaction
 
+-- name: count_daily_messages
+SELECT d.room_id, m.user_id, m.day, m.count
+FROM unnest(:room_ids::bigint[], :after::bigint[], :up_to::bigint[]) AS d (room_id, after, up_to)
+CROSS JOIN LATERAL (
+  SELECT user_id, date_bin('1 day', accepted_at, 'epoch') AS day, count(*) FROM messages
+  WHERE room_id = d.room_id AND seq > d.after AND seq <= d.up_to GROUP BY 1, 2) m
+
 -- name: list_changed_messages
 SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {client_details}
 FROM unnest(:room_ids::bigint[], :after::bigint[], :up_to::bigint[]) AS d (room_id, after, up_to)
