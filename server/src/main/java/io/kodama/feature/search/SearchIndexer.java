@@ -17,6 +17,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +45,12 @@ final class SearchIndexer implements AutoCloseable {
    * messages next.
    */
   private static final Duration PRIORITY_DURATION = Duration.ofMinutes(1);
+
+  /**
+   * Older messages are prioritized too. They come from an import or a rebuild, which would take
+   * hours on a busy machine at the background rate.
+   */
+  private static final Duration MAX_BACKGROUND_AGE = Duration.ofHours(1);
 
   private static final Duration DEFAULT_SEARCH_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration CATCH_UP_CHECK_INTERVAL = Duration.ofMillis(10);
@@ -213,7 +220,7 @@ final class SearchIndexer implements AutoCloseable {
         Batch batch = batches.next();
         long startNanos = System.nanoTime();
         indexBatch(batch);
-        afterWork(startNanos);
+        afterWork(startNanos, hasOldMessages(batch));
       }
     }
     updateCaughtUp();
@@ -226,13 +233,19 @@ final class SearchIndexer implements AutoCloseable {
     long startNanos = System.nanoTime();
     if (!closing && fileTexts.indexBatch()) {
       dirty = true;
-      afterWork(startNanos);
+      afterWork(startNanos, false);
     }
   }
 
-  private void afterWork(long startNanos) throws IOException {
+  private boolean hasOldMessages(Batch batch) {
+    Instant limit = clock.instant().minus(MAX_BACKGROUND_AGE);
+    return Stream.concat(batch.messages().stream(), batch.changed().stream())
+        .anyMatch(message -> message.timestamp().isBefore(limit));
+  }
+
+  private void afterWork(long startNanos, boolean isOverdue) throws IOException {
     commitIfDue();
-    throttle.pauseAfterWork(System.nanoTime() - startNanos, this::isPrioritized);
+    throttle.pauseAfterWork(System.nanoTime() - startNanos, () -> isOverdue || isPrioritized());
   }
 
   /**

@@ -16,6 +16,7 @@ import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
@@ -192,6 +193,31 @@ class IndexerTest {
 
       await().until(indexer::hasCaughtUp);
       assertThat(found(index, "plum")).containsExactly(5001L);
+    }
+  }
+
+  @Test
+  void shouldPauseOnlyBrieflyAfterImportedMessagesOnABusyMachine() throws IOException {
+    for (int i = 0; i < 5_000; i++) {
+      store.append(ROOM, "fig ".repeat(20) + i, Instant.EPOCH);
+    }
+    AtomicLong paused = new AtomicLong();
+    var throttle = new IndexThrottle(() -> 0.9, paused::get, paused::addAndGet);
+    try (SearchIndex index = new LuceneIndexDirectory(folder).open(0);
+        SearchIndexer indexer =
+            new SearchIndexer(
+                store,
+                index,
+                TestJobs.unguarded(),
+                InstantSource.system(),
+                throttle,
+                SEARCH_TIMEOUT)) {
+      indexer.runOnce();
+
+      assertThat(index.messageCount()).isEqualTo(5_000);
+      assertThat(Duration.ofNanos(paused.get()))
+          .as("the pauses after two batches")
+          .isLessThanOrEqualTo(IndexThrottle.MAX_PRIORITY_PAUSE.multipliedBy(2));
     }
   }
 
