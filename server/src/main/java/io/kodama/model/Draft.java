@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param fileIds the files requested by the sender, which may be gone
  * @param buttons the buttons shown below it
  * @param extras its poll, confirmation request, forwarded message or call summary
- * @param imported whether it comes from an import, which bypasses the ingest log and fetches no
- *     link previews
+ * @param importedState null unless it comes from an import, which bypasses the ingest log and
+ *     fetches no link previews
  * @param keepsThreadUnread whether a reply leaves its sender's read marker in the thread unchanged
  */
 public record Draft(
@@ -36,8 +36,12 @@ public record Draft(
     List<FileId> fileIds,
     List<Button> buttons,
     MessageExtras extras,
-    boolean imported,
+    @Nullable ImportedState importedState,
     boolean keepsThreadUnread) {
+
+  public boolean imported() {
+    return importedState != null;
+  }
 
   public Draft asScheduled(Instant timestamp, boolean threadIsUnread) {
     return new Draft(
@@ -52,7 +56,7 @@ public record Draft(
         fileIds,
         buttons,
         extras,
-        imported,
+        importedState,
         threadIsUnread);
   }
 
@@ -69,7 +73,7 @@ public record Draft(
         fileIds,
         buttons,
         importedExtras,
-        /* imported= */ true,
+        ImportedState.UNCHANGED,
         /* keepsThreadUnread= */ false);
   }
 

@@ -75,7 +75,7 @@ public final class DraftBuilder {
         fileIds,
         buttons,
         extras,
-        false,
+        null,
         false);
   }
 }

@@ -28,7 +28,7 @@ class StoreEventWritersTest {
       add_members advance_expired_seq anonymize_user archive_room clear_expired_statuses deactivate_users
       delete_personal_data delete_room delete_webhook disable_user finish_room_import insert_bot insert_empty_room
       insert_event insert_members insert_new_members insert_rooms insert_user insert_users link_users make_private
-      mark_edited promote_to_admin reactivate_users record_changes release_bot_username remove_member remove_members
+      promote_to_admin reactivate_users record_changes release_bot_username remove_member remove_members
       rename_room rename_user save_details set_account_access set_email set_email_if_none set_user_data set_username
       switch_bot_to_socket_mode update_bot update_bot_endpoint update_imported_accounts update_user update_user
       upsert_changes upsert_imported_members upsert_member upsert_profile upsert_reactions""";
@@ -36,8 +36,9 @@ class StoreEventWritersTest {
   /** These change nothing that an event reports, or only what another statement publishes. */
   private static final String SILENT =
       """
-      admit_outsider erase_user insert_authors insert_bot_account insert_details insert_details insert_sender
-      join_default_channels record_bot_use set_references upsert_message_files upsert_thread_summaries""";
+      admit_outsider erase_user insert_authors insert_bot_account insert_details insert_details insert_imported_reactions
+      insert_sender
+      join_default_channels record_bot_use upsert_message_files upsert_thread_summaries""";
 
   private static String update(String table, String columns) {
     return "UPDATE %s( \\w+)? SET( | .*?, )(%s) =".formatted(table, columns);

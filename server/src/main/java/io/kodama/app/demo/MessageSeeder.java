@@ -111,7 +111,7 @@ record MessageSeeder(
         files.upload(line.file(), room, author),
         List.of(),
         line.extras().withRequest(toRequest(line.request(), now)),
-        /* imported= */ false,
+        /* importedState= */ null,
         /* keepsThreadUnread= */ false);
   }
 

@@ -305,7 +305,7 @@ public final class Intake {
                 submission.fileIds(),
                 submission.buttons(),
                 extras,
-                /* imported= */ false,
+                /* importedState= */ null,
                 /* keepsThreadUnread= */ false))
         .handle(
             (receipt, failure) -> {

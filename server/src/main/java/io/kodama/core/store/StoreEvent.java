@@ -6,10 +6,8 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A change that a store publishes once to each {@link StoreListener}, in its transaction. */
@@ -73,9 +71,6 @@ public sealed interface StoreEvent {
 
   /** An import has stored all messages and members of a room. */
   record RoomImported(RoomId room) implements StoreEvent {}
-
-  /** An import has set the times of the last edits of these messages, by {@code seq}. */
-  record EditTimesImported(RoomId room, Map<Long, Instant> times) implements StoreEvent {}
 
   /** An erased user's messages were deleted, except for the notes that others have edited. */
   record UserMessagesDeleted(UserId user) implements StoreEvent {}

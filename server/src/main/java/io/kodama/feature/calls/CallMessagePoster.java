@@ -56,7 +56,7 @@ record CallMessagePoster(Database database, IngestLog log) {
                   List.of(),
                   List.of(),
                   MessageExtras.NONE.withCall(call),
-                  /* imported= */ false,
+                  /* importedState= */ null,
                   /* keepsThreadUnread= */ false);
             })
         .map(draft -> !(log.append(draft).toCompletableFuture().join() instanceof Receipt.Busy))

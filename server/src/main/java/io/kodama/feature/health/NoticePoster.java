@@ -83,7 +83,7 @@ record NoticePoster(
             List.of(),
             List.of(),
             MessageExtras.NONE,
-            /* imported= */ false,
+            /* importedState= */ null,
             /* keepsThreadUnread= */ false);
     return !(log.append(draft).toCompletableFuture().join() instanceof Receipt.Busy);
   }

@@ -19,7 +19,6 @@ public final class NoteVersionRecorder implements StoreListener {
 
   private static final Sql ADD = Sql.combine(Sql.of("insert_versions"), Sql.of("prune_versions"));
   private static final Sql DELETE = Sql.of("delete_versions");
-  private static final Sql SET_EDIT_TIMES = Sql.of("set_imported_edit_times");
   private static final Sql ERASE_EDITOR = Sql.of("erase_editor");
 
   @Override
@@ -28,13 +27,6 @@ public final class NoteVersionRecorder implements StoreListener {
       record(connection, transitions);
     } else if (event instanceof StoreEvent.UserMessagesDeleted(UserId user)) {
       ERASE_EDITOR.on(connection).set("user_id", user).update();
-    } else if (event instanceof StoreEvent.EditTimesImported(var room, var times)) {
-      SET_EDIT_TIMES
-          .on(connection)
-          .set("room_id", room)
-          .setLongs("seqs", times.keySet(), seq -> seq)
-          .setTimes("times", times.keySet(), times::get)
-          .update();
     }
   }
 

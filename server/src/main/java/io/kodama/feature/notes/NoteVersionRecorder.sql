@@ -11,10 +11,6 @@ DELETE FROM note_versions WHERE number = ANY (ARRAY(
 -- name: delete_versions
 DELETE FROM note_versions v USING unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq) WHERE v.room_id = d.room_id AND v.seq = d.seq
 
--- name: set_imported_edit_times
-UPDATE note_versions v SET edited_at = greatest(v.edited_at, d.edited_at) FROM unnest(:seqs::bigint[], :times::timestamptz[]) AS d (seq, edited_at)
-WHERE v.room_id = :room_id AND v.seq = d.seq AND v.rev = 0
-
 -- name: erase_editor
 -- Every version from the user's first one on can contain the user's text. The current version remains, because it equals the note.
 DELETE FROM note_versions v

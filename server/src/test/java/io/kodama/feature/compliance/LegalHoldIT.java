@@ -265,7 +265,7 @@ class LegalHoldIT {
                 List.of(),
                 List.of(new Button("order", "Order", null)),
                 extras,
-                false,
+                null,
                 false)));
   }
 

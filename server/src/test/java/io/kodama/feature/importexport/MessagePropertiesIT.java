@@ -15,6 +15,7 @@ import io.kodama.feature.importexport.exports.ExportStore;
 import io.kodama.feature.importexport.exports.OutputFormat;
 import io.kodama.model.Button;
 import io.kodama.model.Draft;
+import io.kodama.model.ImportedState;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageExtras.Call;
@@ -162,7 +163,7 @@ class MessagePropertiesIT {
             List.of(),
             List.of(),
             extras,
-            true,
+            ImportedState.UNCHANGED,
             false));
   }
 

@@ -6,6 +6,7 @@ import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
 import io.kodama.model.Draft;
+import io.kodama.model.ImportedState;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
@@ -78,7 +79,7 @@ class MentionsIT {
                   List.of(),
                   List.of(),
                   MessageExtras.NONE,
-                  true,
+                  ImportedState.UNCHANGED,
                   false)));
     }
 

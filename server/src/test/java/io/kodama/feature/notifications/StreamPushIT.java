@@ -39,7 +39,7 @@ class StreamPushIT {
               List.of(),
               List.of(),
               SendOptions.STREAMING.toExtras(),
-              false,
+              null,
               false);
       fixture.messages.append(List.of(placeholder));
       settle(fixture);

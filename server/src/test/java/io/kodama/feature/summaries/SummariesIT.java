@@ -369,7 +369,7 @@ class SummariesIT {
         List.of(),
         List.of(),
         MessageExtras.NONE,
-        false,
+        null,
         false);
   }
 

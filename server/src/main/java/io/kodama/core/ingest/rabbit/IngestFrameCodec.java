@@ -261,7 +261,7 @@ public final class IngestFrameCodec {
         (flags & HAS_EXTRAS) == 0
             ? MessageExtras.NONE
             : MessageExtrasJson.readCompletely(getText(in)).orElseThrow(UnknownFieldException::new),
-        false,
+        null,
         (flags & KEEPS_THREAD_UNREAD) != 0);
   }
 

@@ -2,16 +2,14 @@ package io.kodama.core.store.postgres;
 
 import io.kodama.core.presence.OnlineFilter;
 import io.kodama.core.store.AppendOutcome.Stored;
-import io.kodama.core.store.ButtonsJson;
-import io.kodama.core.store.MessageExtrasJson;
 import io.kodama.core.store.MessageTransition;
 import io.kodama.core.store.RoomTail;
 import io.kodama.core.store.StoreEvent;
-import io.kodama.core.store.postgres.columns.AttachmentColumns;
 import io.kodama.core.store.postgres.columns.MessageDetailsCodec;
 import io.kodama.model.Attachment;
 import io.kodama.model.Draft;
 import io.kodama.model.FileId;
+import io.kodama.model.ImportedState;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
@@ -58,7 +56,7 @@ final class MessageDetailBatch {
   private static final Sql WRITE =
       Sql.combine(
           Sql.of("follow_threads"),
-          Sql.of("insert_details"),
+          MessageDetailRow.INSERT,
           Sql.of("upsert_thread_summaries"),
           Sql.of(ChangeBatch.class, "update_room_revs"),
           Sql.of(ChangeBatch.class, "commit"));
@@ -76,16 +74,9 @@ final class MessageDetailBatch {
   /** A follower of a thread. */
   private record ThreadFollower(MessageRowKey thread, UserId user) {}
 
-  /**
-   * The details to write for one message.
-   *
-   * @param skipped null for a message that counts as unread
-   * @param shownSeq null for a message in the room's main timeline
-   */
-  private record Row(Message message, @Nullable Long skipped, @Nullable Long shownSeq) {}
-
   private final MentionResolver mentionResolver;
   private final AttachmentBatch files = new AttachmentBatch();
+  private final ImportedDetailBatch imported = new ImportedDetailBatch();
   private final Set<MessageRowKey> referenced = new HashSet<>();
   private final Set<RoomId> roomsNeedingTail = new HashSet<>();
   private boolean hasOtherDetails;
@@ -99,7 +90,7 @@ final class MessageDetailBatch {
   private final Map<MessageRowKey, ThreadSummary> replies = new HashMap<>();
   private final Map<MessageRowKey, Set<UserId>> followersByThread = new HashMap<>();
 
-  private final List<Row> rows = new ArrayList<>();
+  private final List<MessageDetailRow> rows = new ArrayList<>();
   private final List<MessageTransition> tracked = new ArrayList<>(0);
   private final Map<MessageRowKey, Long> threadRevs = new LinkedHashMap<>();
   private final Map<ThreadFollower, Long> followers = new LinkedHashMap<>();
@@ -111,6 +102,7 @@ final class MessageDetailBatch {
       mentionResolver.add(draft.roomId(), draft.userId(), draft.extras().ownText(draft.content()));
       files.add(draft);
       hasOtherDetails |= !draft.buttons().isEmpty() || !draft.extras().isEmpty();
+      hasOtherDetails |= draft.importedState() != null && !draft.importedState().isEmpty();
       Placement placement = draft.placement();
       if (!placement.isPlain()) {
         addReferenced(draft.roomId(), placement.quoteSeq());
@@ -195,6 +187,7 @@ final class MessageDetailBatch {
    */
   Set<MessageRowKey> detailedPositions() {
     Set<MessageRowKey> positions = new HashSet<>(threadRevs.keySet());
+    positions.addAll(imported.positions());
     rows.forEach(row -> positions.add(MessageRowKey.of(row.message())));
     return positions;
   }
@@ -221,8 +214,20 @@ final class MessageDetailBatch {
                 .with(placement, mentions)
                 .withButtons(draft.buttons()),
             draft.fileIds());
+    ImportedState state = draft.importedState();
+    if (state != null) {
+      completed = ImportedDetailBatch.restore(completed, requested.quoteSeq(), state);
+    }
+    if (MessageTransition.isTracked(completed)) {
+      tracked.add(
+          new MessageTransition(
+              null, completed, message.userId(), message.timestamp(), draft.imported()));
+    }
+    if (state != null) {
+      completed = imported.applyChanges(completed, state, () -> nextRev(message.roomId()));
+    }
     if (!referenced.isEmpty()) {
-      recordReplyTarget(completed);
+      recordReplyTarget(completed, draft.imported());
     }
     RoomTail end = ends.get(message.roomId());
     if (end != null) {
@@ -231,16 +236,16 @@ final class MessageDetailBatch {
     if (completed.isPlain()) {
       return new Stored(completed);
     }
-    if (MessageTransition.isTracked(completed)) {
-      tracked.add(
-          new MessageTransition(
-              null, completed, message.userId(), message.timestamp(), draft.imported()));
-    }
-    rows.add(
-        new Row(
+    MessageDetailRow row =
+        new MessageDetailRow(
             completed,
             placement.countsAsUnread() || end == null ? null : end.skipped() + 1,
-            placement.isShownInRoom() || end == null ? null : end.shownSeq()));
+            placement.isShownInRoom() || end == null ? null : end.shownSeq());
+    if (draft.imported()) {
+      imported.add(row);
+    } else {
+      rows.add(row);
+    }
     Long thread = placement.threadSeq();
     long rev = thread == null ? 0 : addReply(completed, thread, draft.keepsThreadUnread());
     if (thread != null && !placement.countsAsUnread() && !placement.quiet() && !draft.imported()) {
@@ -280,7 +285,7 @@ final class MessageDetailBatch {
   /**
    * Records a message that later messages of the batch may reference, once its position is known.
    */
-  private void recordReplyTarget(Message message) {
+  private void recordReplyTarget(Message message, boolean isImported) {
     MessageRowKey position = new MessageRowKey(message.roomId(), message.seq());
     if (referenced.contains(position)) {
       Long thread = message.placement().threadSeq();
@@ -291,6 +296,9 @@ final class MessageDetailBatch {
       if (thread == null) {
         rootAuthors.put(position, message.userId());
         addFollower(position, message.userId());
+        if (isImported) {
+          imported.addRoot(message);
+        }
       }
     }
   }
@@ -332,7 +340,11 @@ final class MessageDetailBatch {
       implicitFollowers.remove(author);
     }
     addFollower(thread, reply.userId());
-    return threadRevs.computeIfAbsent(thread, _ -> revs.merge(reply.roomId(), 1L, Long::sum));
+    return threadRevs.computeIfAbsent(thread, _ -> nextRev(reply.roomId()));
+  }
+
+  private long nextRev(RoomId room) {
+    return revs.merge(room, 1L, Long::sum);
   }
 
   /** Makes the room's implicit followers follow a thread from this reply on. */
@@ -358,11 +370,14 @@ final class MessageDetailBatch {
     rows.stream().map(row -> row.message().roomId()).forEach(changed::add);
     changed.removeAll(roomsWithDetails);
     threadRevs.keySet().forEach(thread -> changed.add(thread.room()));
-    if (rows.isEmpty()) {
+    imported.positions().forEach(position -> changed.add(position.room()));
+    if (!imported.positions().isEmpty()) {
+      writeImported(connection);
+    } else if (rows.isEmpty()) {
       return;
     }
     Query statement = WRITE.on(connection);
-    bindRows(statement);
+    MessageDetailRow.bind(statement, rows);
     MessageRowKey.bind(statement, "thread_rooms", "thread_seqs", threadRevs.keySet());
     statement.setLongs("revs", threadRevs.values(), rev -> rev);
     statement.setTexts(
@@ -381,19 +396,17 @@ final class MessageDetailBatch {
     statement.run();
   }
 
-  private void bindRows(Query statement) {
-    statement.setLongs("room_ids", rows, row -> row.message().roomId().value());
-    statement.setLongs("seqs", rows, row -> row.message().seq());
-    statement.setLongs("quotes", rows, row -> row.message().placement().quoteSeq());
-    statement.setLongs("threads", rows, row -> row.message().placement().threadSeq());
-    statement.setFlags("in_rooms", rows, row -> row.message().placement().inRoom());
-    statement.setFlags("quiet", rows, row -> row.message().placement().quiet());
-    statement.setTexts(
-        "mentions", rows, row -> MessageDetailsCodec.write(row.message().mentions()));
-    statement.setTexts("files", rows, row -> AttachmentColumns.write(row.message().files()));
-    statement.setTexts("buttons", rows, row -> ButtonsJson.write(row.message().buttons()));
-    statement.setTexts("extras", rows, row -> MessageExtrasJson.write(row.message().extras()));
-    statement.setLongs("skipped", rows, Row::skipped);
-    statement.setLongs("shown_seqs", rows, Row::shownSeq);
+  /** Leaves the long threads, and those that started before this batch, to {@link #WRITE}. */
+  private void writeImported(Connection connection) throws SQLException {
+    threadRevs
+        .entrySet()
+        .removeIf(
+            thread ->
+                imported.takeThread(
+                    thread.getKey(),
+                    Objects.requireNonNull(replies.get(thread.getKey())),
+                    thread.getValue()));
+    followers.keySet().removeIf(f -> imported.takeFollower(f.thread(), f.user()));
+    imported.write(connection);
   }
 }

@@ -29,16 +29,6 @@ SELECT r.room_id,
     THEN ARRAY(SELECT user_id FROM room_members WHERE room_id = r.room_id AND left_at IS NULL) ELSE '{}' END
 FROM rooms r WHERE r.room_id = ANY (:ending_rooms)
 
--- name: insert_details
--- The details of newly stored messages.
-INSERT INTO message_changes (room_id, seq, quote_seq, thread_seq, in_room, quiet, mentions, files, buttons, extras, skipped,
-  shown_seq)
-SELECT room_id, seq, quote_seq, thread_seq, in_room, quiet, mentions::bigint[], files::jsonb, buttons::jsonb, extras::jsonb,
-  skipped, shown_seq
-FROM unnest(:room_ids::bigint[], :seqs::bigint[], :quotes::bigint[], :threads::bigint[], :in_rooms::boolean[], :quiet::boolean[],
-            :mentions::text[], :files::text[], :buttons::text[], :extras::text[], :skipped::bigint[], :shown_seqs::bigint[])
-  AS d (room_id, seq, quote_seq, thread_seq, in_room, quiet, mentions, files, buttons, extras, skipped, shown_seq)
-
 -- name: upsert_thread_summaries
 -- A reply is a change of its thread's root message.
 INSERT INTO message_changes (room_id, seq, rev, replies)

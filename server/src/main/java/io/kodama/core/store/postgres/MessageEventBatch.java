@@ -6,11 +6,8 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -45,14 +42,6 @@ public final class MessageEventBatch {
   private final List<Event> events = new ArrayList<>();
 
   MessageEventBatch() {}
-
-  /** Publishes edits that were written without a {@link ChangeBatch}. */
-  public static void publishEdits(Connection connection, Collection<MessageRowKey> positions)
-      throws SQLException {
-    MessageEventBatch batch = new MessageEventBatch();
-    positions.forEach(position -> batch.events.add(new Event(position, Kind.EDITED, null, null)));
-    batch.bind(WRITE.on(connection)).run();
-  }
 
   void addChange(Message before, Message after, @Nullable UserId pinnedBy) {
     MessageRowKey position = MessageRowKey.of(after);

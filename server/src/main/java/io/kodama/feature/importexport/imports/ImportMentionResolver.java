@@ -3,7 +3,6 @@ package io.kodama.feature.importexport.imports;
 import io.kodama.feature.importexport.imports.SourceMessage.SourceMention;
 import io.kodama.model.Mention;
 import io.kodama.model.Mentions;
-import io.kodama.model.Message;
 import io.kodama.model.UserId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,16 +34,16 @@ final class ImportMentionResolver {
     names.put(Mentions.ALL, Optional.empty());
   }
 
-  /** Returns the mentions that a stored message should have. */
-  List<Mention> resolve(Message stored, SourceMessage source) {
-    if (stored.messageType().equals(Message.FILE_TYPE)) {
-      return List.of();
-    }
-    String text = stored.content();
+  /** Returns whether the export lists the mentions of this text. */
+  static boolean areListed(String text, SourceMessage source) {
+    return source.own() != null && source.own().mentions() != null && text.equals(source.text());
+  }
+
+  /** Returns the mentions in the text of a message, or in a part of it. */
+  List<Mention> resolve(String text, SourceMessage source) {
     List<SourceMention> exported = source.own() == null ? null : source.own().mentions();
-    if (exported == null || !text.equals(source.text())) {
-      List<Mention> found = Mentions.resolve(Mentions.findCandidates(text), names);
-      return found.size() < stored.mentions().size() ? stored.mentions() : found;
+    if (exported == null || !areListed(text, source)) {
+      return Mentions.resolve(Mentions.findCandidates(text), names);
     }
     List<Mention> mentions = new ArrayList<>();
     int length = text.codePointCount(0, text.length());

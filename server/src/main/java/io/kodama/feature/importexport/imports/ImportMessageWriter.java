@@ -3,12 +3,13 @@ package io.kodama.feature.importexport.imports;
 import io.kodama.core.store.AppendOutcome;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportReport.Result;
-import io.kodama.feature.importexport.imports.ImportStore.References;
+import io.kodama.feature.importexport.imports.MessageChangeImporter.Plan;
 import io.kodama.feature.importexport.imports.MessageChangeImporter.PlannedChange;
 import io.kodama.model.Attachment;
 import io.kodama.model.Draft;
 import io.kodama.model.FileId;
-import io.kodama.model.Mention;
+import io.kodama.model.ImportedState;
+import io.kodama.model.ImportedState.UserReaction;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageText;
@@ -20,7 +21,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -128,15 +128,12 @@ final class ImportMessageWriter {
         room == null ? Map.of() : ports.imports().findImportedMessages(room, ids);
     List<ImportItem> newItems = new ArrayList<>();
     List<ImportItem> existing = new ArrayList<>();
-    List<PlannedChange> changes = new ArrayList<>();
+    Map<UUID, Plan> plans = new HashMap<>();
     for (ImportItem item : pending.values()) {
       boolean exists = known.containsKey(item.id());
       Result result = exists ? Result.THERE_ALREADY : Result.IMPORTED;
       report.add(Kind.MESSAGES, result);
-      List<PlannedChange> planned = details.plan(item, result);
-      if (!exists) {
-        changes.addAll(planned);
-      }
+      plans.put(item.id(), details.plan(item, result));
       if (item.root() != null) {
         report.add(Kind.REPLIES, result);
       }
@@ -147,7 +144,7 @@ final class ImportMessageWriter {
       files.addMissing(room, existing, known, this::author);
     }
     if (!ports.isDryRun() && !newItems.isEmpty()) {
-      store(Objects.requireNonNull(room), newItems, new HashMap<>(known), changes);
+      store(Objects.requireNonNull(room), newItems, new HashMap<>(known), plans);
     }
     pending.clear();
     pendingBytes = 0;
@@ -158,11 +155,12 @@ final class ImportMessageWriter {
    * that number is known in advance. Otherwise the reply waits until the root is stored.
    */
   private void store(
-      RoomId target, List<ImportItem> newItems, Map<UUID, Long> seqs, List<PlannedChange> changes)
+      RoomId target, List<ImportItem> newItems, Map<UUID, Long> seqs, Map<UUID, Plan> plans)
       throws IOException {
     Set<UserId> adjustedAuthors = admitAuthors(target, newItems);
     Map<UUID, Long> stored = new LinkedHashMap<>();
-    Map<Draft, SourceMessage> drafts = new LinkedHashMap<>();
+    List<Draft> drafts = new ArrayList<>();
+    List<PlannedChange> changes = new ArrayList<>();
     Set<UUID> drafted = new HashSet<>();
     for (ImportItem item : newItems) {
       if (!isExclusive && item.references().anyMatch(drafted::contains)) {
@@ -172,7 +170,9 @@ final class ImportMessageWriter {
         drafted.clear();
       }
       long seq = newest + drafts.size() + 1;
-      toDrafts(target, item, seqs).forEach(draft -> drafts.put(draft, item.message()));
+      Plan plan = Objects.requireNonNull(plans.get(item.id()));
+      drafts.addAll(toDrafts(target, item, plan.reactions(), seqs));
+      changes.addAll(plan.changes());
       drafted.add(item.id());
       if (isExclusive) {
         seqs.put(item.id(), seq);
@@ -187,19 +187,15 @@ final class ImportMessageWriter {
       throw new IOException(
           "another writer added a message to room " + target + " during the import");
     }
-    details.apply(target, newItems, changes, stored);
+    details.apply(target, changes, stored);
     ports.imports().saveImportedMessages(target, stored);
   }
 
-  /** Stores messages, and restores the mentions and quotes that the store does not resolve. */
-  private void append(RoomId target, Map<Draft, SourceMessage> drafts, Map<UUID, Long> stored)
+  private void append(RoomId target, List<Draft> drafts, Map<UUID, Long> stored)
       throws IOException {
-    Iterator<AppendOutcome> outcomes =
-        ports.messages().append(List.copyOf(drafts.keySet())).iterator();
-    List<References> missing = new ArrayList<>();
-    for (Map.Entry<Draft, SourceMessage> draft : drafts.entrySet()) {
+    for (AppendOutcome outcome : ports.messages().append(drafts)) {
       Message message =
-          switch (outcomes.next()) {
+          switch (outcome) {
             case AppendOutcome.Stored(var one, _, _) -> one;
             case AppendOutcome.Duplicate(var one, _) -> one;
             case AppendOutcome.NotMember _ ->
@@ -207,17 +203,6 @@ final class ImportMessageWriter {
           };
       stored.put(message.clientId(), message.seq());
       files.copyForwardedTranscripts(message);
-      List<Mention> expectedMentions = mentions.resolve(message, draft.getValue());
-      Long quote = draft.getKey().placement().quoteSeq();
-      boolean isComplete =
-          expectedMentions.equals(message.mentions())
-              && Objects.equals(quote, message.placement().quoteSeq());
-      if (!isComplete && !message.isDeleted()) {
-        missing.add(new References(message.seq(), expectedMentions, quote));
-      }
-    }
-    if (!missing.isEmpty()) {
-      ports.imports().setReferences(target, missing);
     }
   }
 
@@ -251,7 +236,8 @@ final class ImportMessageWriter {
    * Splits a source message that exceeds the limits of one message. Each part of a note is a note.
    * The parts of another text concatenate to the original.
    */
-  private List<Draft> toDrafts(RoomId target, ImportItem item, Map<UUID, Long> seqs)
+  private List<Draft> toDrafts(
+      RoomId target, ImportItem item, List<UserReaction> reactions, Map<UUID, Long> seqs)
       throws IOException {
     SourceMessage message = item.message();
     Long thread = item.root() == null ? null : seqs.get(item.root());
@@ -284,22 +270,29 @@ final class ImportMessageWriter {
       String part = drafts.size() < texts.size() ? texts.get(drafts.size()) : "";
       MessageExtras continuation =
           MessageExtras.NONE.withNote(part.isEmpty() ? null : extras.note());
+      boolean isFirst = drafts.isEmpty();
+      boolean isEdited = isFirst && ImportContents.isValidTime(message.editedMillis());
+      ImportedState state =
+          new ImportedState(
+              mentions.resolve(part, message),
+              ImportMentionResolver.areListed(part, message),
+              isEdited ? Instant.ofEpochMilli(message.editedMillis()) : null,
+              isFirst ? reactions : List.of());
       drafts.add(
           new Draft(
-                  target,
-                  author(message),
-                  item.part(drafts.size()),
-                  part.isEmpty() ? Message.FILE_TYPE : type,
-                  part,
-                  Instant.ofEpochMilli(message.atMillis()),
-                  null,
-                  placement,
-                  files.subList(attached, next),
-                  own == null || !drafts.isEmpty() ? List.of() : own.buttons(),
-                  MessageExtras.NONE,
-                  /* imported= */ false,
-                  /* keepsThreadUnread= */ false)
-              .asImported(drafts.isEmpty() ? extras : continuation));
+              target,
+              author(message),
+              item.part(drafts.size()),
+              part.isEmpty() ? Message.FILE_TYPE : type,
+              part,
+              Instant.ofEpochMilli(message.atMillis()),
+              null,
+              placement,
+              files.subList(attached, next),
+              own == null || !isFirst ? List.of() : own.buttons(),
+              isFirst ? extras : continuation,
+              state,
+              /* keepsThreadUnread= */ false));
       attached = next;
     }
     return drafts;

@@ -9,12 +9,9 @@ import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.StoreEvent;
 import io.kodama.core.store.postgres.ChatDatabase;
-import io.kodama.core.store.postgres.MessageEventBatch;
 import io.kodama.core.store.postgres.MessageRowKey;
-import io.kodama.core.store.postgres.columns.MessageDetailsCodec;
 import io.kodama.core.user.Usernames;
 import io.kodama.model.FileId;
-import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.PostsFrom;
 import io.kodama.model.Role;
@@ -28,7 +25,6 @@ import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -68,11 +64,8 @@ public record ImportStore(ChatDatabase database) {
   private static final Sql HAS_MEMBERS = Sql.of("has_members");
   private static final Sql INSERT_NEW_MEMBERS = Sql.of("insert_new_members");
   private static final Sql HAS_OTHERS = Sql.of("has_messages_outside");
-  private static final Sql SET_REFERENCES = Sql.of("set_references");
   private static final Sql LINK_FORWARD = Sql.of("link_forward");
   private static final Sql ADVANCE_READ_MARKERS = Sql.of("advance_read_markers");
-  private static final Sql MARK_IMPORTED_MENTIONS_READ = Sql.of("mark_imported_mentions_read");
-  private static final Sql MARK_EDITED = Sql.of("mark_edited");
 
   /** Returns the Kodama IDs of previously imported entities, by source ID. */
   public Map<String, Long> findMappings(Kind kind, Collection<String> externalIds) {
@@ -346,26 +339,6 @@ public record ImportStore(ChatDatabase database) {
     database.write(ADVANCE_READ_MARKERS).set("room_id", room).set("before", before).update();
   }
 
-  /** Sets the time of the last edit of messages, by {@code seq}. */
-  public void markEdited(RoomId room, Map<Long, Instant> times) {
-    List<Entry<Long, Instant>> pairs = List.copyOf(times.entrySet());
-    database.transact(
-        "mark imported messages as edited",
-        connection -> {
-          database.messages().makeLocal(connection, room, times.keySet());
-          List<MessageRowKey> edited = new ArrayList<>();
-          MARK_EDITED
-              .on(connection)
-              .set("room_id", room)
-              .setLongs("seqs", pairs, Entry::getKey)
-              .setTimes("times", pairs, Entry::getValue)
-              .all(row -> row.getBoolean(2) && edited.add(new MessageRowKey(room, row.getLong(1))));
-          MessageEventBatch.publishEdits(connection, edited);
-          new StoreEvent.EditTimesImported(room, times).publish(connection);
-          return true;
-        });
-  }
-
   /** Call this after a room's messages and members are stored. */
   public void publishImported(RoomId room) {
     database.transact(
@@ -373,29 +346,6 @@ public record ImportStore(ChatDatabase database) {
         connection -> {
           new StoreEvent.RoomImported(room).publish(connection);
           return true;
-        });
-  }
-
-  /** Replaces the mentions and quotes of imported messages. */
-  public void setReferences(RoomId room, List<References> references) {
-    database.transact(
-        "set mentions and quotes of imported messages",
-        connection -> {
-          database
-              .messages()
-              .makeLocal(connection, room, references.stream().map(References::seq).toList());
-          SET_REFERENCES
-              .on(connection)
-              .set("room_id", room)
-              .setLongs("seqs", references, References::seq)
-              .setTexts("mentions", references, one -> MessageDetailsCodec.write(one.mentions()))
-              .setLongs("quotes", references, References::quoteSeq)
-              .update();
-          return MARK_IMPORTED_MENTIONS_READ
-              .on(connection)
-              .set("room_id", room)
-              .setLongs("seqs", references, References::seq)
-              .update();
         });
   }
 
@@ -428,9 +378,6 @@ public record ImportStore(ChatDatabase database) {
    * @param joinedAt null for the creation time of the room
    */
   public record ImportedMember(UserId userId, Role role, @Nullable Instant joinedAt) {}
-
-  /** The users that a message mentions, and the message that it quotes. */
-  public record References(long seq, List<Mention> mentions, @Nullable Long quoteSeq) {}
 
   void joinDefaultChannels(Collection<UserId> users, Instant now) {
     database.transact(

@@ -96,6 +96,7 @@ WHERE room_id = :room_id
 WITH opened AS (UPDATE imported SET is_open = true WHERE kind = 'room' AND id = :room_id),
   threads_read AS (
     UPDATE thread_followers f SET read_seq = r.last_seq FROM rooms r WHERE r.room_id = :room_id AND f.room_id = r.room_id
+      AND (f.unread_replies > 0 OR f.thread_seq IN (SELECT thread_seq FROM outdated_threads WHERE room_id = :room_id))
       AND NOT EXISTS (SELECT FROM imported i WHERE i.kind = 'room' AND i.id = r.room_id AND i.is_open))
 UPDATE rooms SET archived_at = :now WHERE room_id = :room_id AND :archived
 RETURNING (SELECT archived_at IS NULL FROM rooms WHERE room_id = :room_id)
@@ -104,26 +105,9 @@ RETURNING (SELECT archived_at IS NULL FROM rooms WHERE room_id = :room_id)
 -- Members who had read everything have read the imported messages too. Imported mentions are never unread.
 WITH imported_mentions AS (
   UPDATE mentions SET position = 0
-  WHERE room_id = :room_id AND seq IN (SELECT seq FROM imported_messages WHERE room_id = :room_id AND seq > :before))
+  WHERE room_id = :room_id AND seq > :before AND position IS DISTINCT FROM 0 AND seq IN (SELECT seq FROM imported_messages WHERE room_id = :room_id AND seq > :before))
 UPDATE room_members m SET read_seq = r.last_seq FROM rooms r
 WHERE r.room_id = :room_id AND m.room_id = r.room_id AND m.left_at IS NULL AND m.read_seq >= :before
-
--- name: mark_edited
-WITH room AS (
-  UPDATE rooms SET last_rev = last_rev + cardinality(:seqs::bigint[]), has_details = true WHERE room_id = :room_id RETURNING last_rev)
-INSERT INTO message_changes AS c (room_id, seq, rev, edited_at)
-SELECT :room_id, d.seq, r.last_rev - cardinality(:seqs::bigint[]) + d.n, d.edited_at
-FROM room r, unnest(:seqs::bigint[], :times::timestamptz[]) WITH ORDINALITY AS d (seq, edited_at, n)
-ON CONFLICT (room_id, seq) DO UPDATE SET rev = excluded.rev, edited_at = excluded.edited_at
-RETURNING seq, NOT deleted AND edited_at IS DISTINCT FROM (SELECT edited_at FROM message_changes WHERE room_id = :room_id AND seq = c.seq)
-
--- name: set_references
-WITH room AS (
-  UPDATE rooms SET last_rev = last_rev + cardinality(:seqs::bigint[]), has_details = true WHERE room_id = :room_id RETURNING last_rev)
-INSERT INTO message_changes (room_id, seq, rev, mentions, quote_seq)
-SELECT :room_id, d.seq, r.last_rev - cardinality(:seqs::bigint[]) + d.n, d.mentions::bigint[], d.quote_seq
-FROM room r, unnest(:seqs::bigint[], :mentions::text[], :quotes::bigint[]) WITH ORDINALITY AS d (seq, mentions, quote_seq, n)
-ON CONFLICT (room_id, seq) DO UPDATE SET rev = excluded.rev, mentions = excluded.mentions, quote_seq = excluded.quote_seq
 
 -- name: link_forward
 -- The field names are those of MessageExtrasJson.
@@ -135,9 +119,6 @@ WITH room AS (
 UPDATE message_changes c SET rev = r.last_rev, extras = jsonb_set(c.extras, ARRAY['forwarded'],
   (c.extras -> 'forwarded') || jsonb_build_object('room', :original_room::bigint, 'seq', :original_seq::bigint))
 FROM room r WHERE c.room_id = :room_id AND c.seq = :seq
-
--- name: mark_imported_mentions_read
-UPDATE mentions SET position = 0 WHERE room_id = :room_id AND seq = ANY (:seqs)
 
 -- name: find_imported_files
 SELECT i.source_id FROM imported_files i JOIN files f ON f.file_id = i.file_id

@@ -11,13 +11,13 @@ import io.kodama.feature.importexport.imports.SourceExtras.SourcePoll;
 import io.kodama.feature.importexport.imports.SourceExtras.SourceVote;
 import io.kodama.feature.importexport.imports.SourceMessage.KodamaFields;
 import io.kodama.feature.importexport.imports.SourceMessage.SourceReaction;
+import io.kodama.model.ImportedState.UserReaction;
 import io.kodama.model.ReactionText;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,8 +25,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Counts and applies the edits, deletions, pins, reactions, votes and confirmations of one room.
- * Not thread-safe.
+ * Counts the edits and reactions of one room, and counts and applies its deletions, pins, votes and
+ * confirmations. Not thread-safe.
  */
 final class MessageChangeImporter {
 
@@ -40,6 +40,13 @@ final class MessageChangeImporter {
 
   /** A change that waits for its message to be stored. */
   record PlannedChange(ImportItem item, String user, Change change, long atMillis) {}
+
+  /**
+   * The details of a message that Kodama's limits allow.
+   *
+   * @param reactions are stored with the message; empty for the new users of a dry run
+   */
+  record Plan(List<UserReaction> reactions, List<PlannedChange> changes) {}
 
   MessageChangeImporter(
       ImportDependencies ports,
@@ -57,13 +64,15 @@ final class MessageChangeImporter {
     return "the message of %s in %s".formatted(Instant.ofEpochMilli(message.atMillis()), roomName);
   }
 
-  /** Counts the details of a message, and returns the changes that Kodama's limits allow. */
-  List<PlannedChange> plan(ImportItem item, Result result) {
+  /** Counts and plans the details of a message. */
+  Plan plan(ImportItem item, Result result) {
     SourceMessage message = item.message();
     KodamaFields own = message.own();
     if (own != null && own.isDeleted()) {
-      return List.of(
-          new PlannedChange(item, message.author(), new Change.Delete(), message.atMillis()));
+      return new Plan(
+          List.of(),
+          List.of(
+              new PlannedChange(item, message.author(), new Change.Delete(), message.atMillis())));
     }
     List<PlannedChange> changes = new ArrayList<>();
     if (ImportContents.isValidTime(message.editedMillis())) {
@@ -79,6 +88,7 @@ final class MessageChangeImporter {
               : message.atMillis();
       changes.add(new PlannedChange(item, message.author(), new Change.Pin(true), at));
     }
+    List<UserReaction> reactions = new ArrayList<>();
     Set<String> distinct = new HashSet<>();
     for (SourceReaction reaction : message.reactions()) {
       String text =
@@ -93,8 +103,10 @@ final class MessageChangeImporter {
       } else {
         distinct.add(text);
         report.add(Kind.REACTIONS, result);
-        Change react = new Change.React(text, true);
-        changes.add(new PlannedChange(item, reaction.user(), react, message.atMillis()));
+        UserId user = accounts.userId(reaction.user());
+        if (user != null) {
+          reactions.add(new UserReaction(user, text));
+        }
       }
     }
     SourceRequest request = message.extras().request();
@@ -111,7 +123,7 @@ final class MessageChangeImporter {
         changes.add(response);
       }
     }
-    return changes;
+    return new Plan(reactions, changes);
   }
 
   /** Returns the votes, then the closing of the poll, then the confirmations. */
@@ -146,17 +158,7 @@ final class MessageChangeImporter {
   /**
    * @param seqs the sequence numbers of the stored messages
    */
-  void apply(
-      RoomId room, List<ImportItem> stored, List<PlannedChange> changes, Map<UUID, Long> seqs) {
-    Map<Long, Instant> edited = new LinkedHashMap<>();
-    for (ImportItem item : stored) {
-      if (ImportContents.isValidTime(item.message().editedMillis())) {
-        edited.put(seqs.get(item.id()), Instant.ofEpochMilli(item.message().editedMillis()));
-      }
-    }
-    if (!edited.isEmpty()) {
-      ports.imports().markEdited(room, edited);
-    }
+  void apply(RoomId room, List<PlannedChange> changes, Map<UUID, Long> seqs) {
     for (int from = 0; from < changes.size(); from += BATCH_SIZE) {
       List<PlannedChange> batch =
           changes.subList(from, Math.min(changes.size(), from + BATCH_SIZE));
@@ -177,7 +179,6 @@ final class MessageChangeImporter {
     String refused = " was refused (" + reason + ")";
     switch (rejected.change()) {
       case Change.Pin _ -> report.failed(Kind.PINNED, name, "its pin" + refused);
-      case Change.React _ -> report.failed(Kind.REACTIONS, name, "its reaction" + refused);
       default -> report.failed(Kind.OTHER, name, "a vote, confirmation or other change" + refused);
     }
   }

@@ -76,7 +76,6 @@ public final class BotEventQueue implements StoreListener {
       }
       case StoreEvent.MessagesChanged _,
           StoreEvent.RoomImported _,
-          StoreEvent.EditTimesImported _,
           StoreEvent.UserMessagesDeleted _ -> {}
       case StoreEvent.MessagesExpired(RoomId room, long seq) ->
           DELETE_EXPIRED_THREADS.on(connection).set("room_id", room).set("seq", seq).run();

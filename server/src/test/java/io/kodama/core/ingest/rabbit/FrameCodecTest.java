@@ -296,7 +296,7 @@ class FrameCodecTest {
         message.files().stream().map(Attachment::fileId).toList(),
         message.buttons(),
         message.extras(),
-        false,
+        null,
         false);
   }
 }

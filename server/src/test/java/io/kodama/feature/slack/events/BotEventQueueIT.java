@@ -141,9 +141,6 @@ class BotEventQueueIT {
     ok(writer.delete(messages + "3"));
     assertThat(values("SELECT thread_seq FROM agent_threads WHERE room_id = " + room))
         .containsExactly("1");
-    Map<Long, Instant> edits = Map.of(1L, Instant.parse("2026-01-01T00:00:00Z"));
-    new ImportStore(api.database).markEdited(room, edits);
-    new ImportStore(api.database).markEdited(room, edits);
   }
 
   private void changeRooms(ApiUser reader, ApiUser lister) {

@@ -55,7 +55,7 @@ public class BatchBenchmark {
               List.of(),
               List.of(),
               MessageExtras.NONE,
-              /* imported= */ false,
+              /* importedState= */ null,
               /* keepsThreadUnread= */ false));
     }
     batch = List.copyOf(created);
