@@ -2,7 +2,10 @@ package io.kodama.platform.slack;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.platform.runtime.Json;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,14 +29,24 @@ record Fragment(String markdown, List<ObjectNode> nodes) {
   }
 
   static Fragment join(String separator, Fragment... parts) {
-    return join(separator, Stream.of(parts));
+    return join(separator, Arrays.asList(parts));
   }
 
   static Fragment join(String separator, Stream<Fragment> parts) {
-    List<Fragment> all = parts.toList();
-    return new Fragment(
-        joinText(separator, all.stream().map(Fragment::markdown)),
-        all.stream().flatMap(part -> part.nodes.stream()).toList());
+    return join(separator, parts.toList());
+  }
+
+  /** Omits the Markdown of the parts where it is blank. */
+  static Fragment join(String separator, List<Fragment> parts) {
+    StringJoiner markdown = new StringJoiner(separator);
+    List<ObjectNode> nodes = new ArrayList<>();
+    for (Fragment part : parts) {
+      if (!part.markdown.isBlank()) {
+        markdown.add(part.markdown);
+      }
+      nodes.addAll(part.nodes);
+    }
+    return new Fragment(markdown.toString(), nodes);
   }
 
   /** Joins the parts that are not blank. */

@@ -68,6 +68,9 @@ final class MrkdwnConverter {
   private MrkdwnConverter() {}
 
   static String toMarkdown(String text, SlackMentionResolver resolver) {
+    if (!hasSyntax(text)) {
+      return text;
+    }
     List<String> pieces = new ArrayList<>();
     String withoutPieces =
         PIECE
@@ -99,6 +102,19 @@ final class MrkdwnConverter {
       }
     }
     return result.toString();
+  }
+
+  /** Returns false for plain prose, which most messages are. */
+  private static boolean hasSyntax(String text) {
+    for (int at = 0; at < text.length(); at++) {
+      switch (text.charAt(at)) {
+        case '<', '>', '&', '`', ':', '*', '~', PIECE_MARK, PIECE_IN_CODE_MARK, SPAN_MARK -> {
+          return true;
+        }
+        default -> {}
+      }
+    }
+    return false;
   }
 
   /** Doubles the marks for bold and strikethrough, and marks the pieces that are inside of code. */

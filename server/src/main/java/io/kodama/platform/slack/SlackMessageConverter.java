@@ -56,7 +56,7 @@ public final class SlackMessageConverter {
         parts.add(new SlackAttachments(attachment, texts::mrkdwn, elements).convert());
       }
     }
-    Fragment all = Fragment.join(Fragment.PARAGRAPH, parts.stream());
+    Fragment all = Fragment.join(Fragment.PARAGRAPH, parts);
     return all.withMarkdown(texts.names().finish(all.markdown()));
   }
 

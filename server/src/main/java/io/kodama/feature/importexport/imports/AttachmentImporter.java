@@ -54,9 +54,9 @@ record AttachmentImporter(
    * Returns the ids of the message parts over which the attachments of a source message are
    * distributed.
    */
-  static Stream<UUID> parts(ImportItem item) {
+  static List<UUID> parts(ImportItem item) {
     int count = Math.ceilDiv(item.message().files().size(), Attachment.MAX_PER_MESSAGE);
-    return IntStream.range(0, count).mapToObj(item::part);
+    return count == 0 ? List.of() : IntStream.range(0, count).mapToObj(item::part).toList();
   }
 
   private static List<PendingFile> filesOf(ImportItem item) {
@@ -65,6 +65,9 @@ record AttachmentImporter(
 
   private static List<PendingFile> filesOf(
       ImportItem item, String idPrefix, List<SourceFile> files) {
+    if (files.isEmpty()) {
+      return List.of();
+    }
     return IntStream.range(0, files.size())
         .mapToObj(
             number -> {
@@ -125,6 +128,9 @@ record AttachmentImporter(
   }
 
   private List<Attachment> storeAvailable(RoomId roomId, UserId author, List<PendingFile> files) {
+    if (files.isEmpty()) {
+      return List.of();
+    }
     return files.stream()
         .filter(pendingFile -> ports.files().isAvailable(pendingFile.file()))
         .flatMap(pendingFile -> store(roomId, author, pendingFile).stream())
@@ -142,7 +148,10 @@ record AttachmentImporter(
       Map<UUID, Long> seqs,
       Function<SourceMessage, UserId> authors) {
     List<UUID> fileIds =
-        existing.stream().flatMap(item -> filesOf(item).stream()).map(PendingFile::id).toList();
+        existing.stream()
+            .<PendingFile>mapMulti((item, all) -> filesOf(item).forEach(all))
+            .map(PendingFile::id)
+            .toList();
     if (fileIds.isEmpty()) {
       return;
     }
@@ -173,7 +182,7 @@ record AttachmentImporter(
   }
 
   private static Stream<Long> seqsOf(ImportItem item, Map<UUID, Long> seqs) {
-    return parts(item).flatMap(part -> Stream.ofNullable(seqs.get(part)));
+    return parts(item).stream().flatMap(part -> Stream.ofNullable(seqs.get(part)));
   }
 
   /**
@@ -224,7 +233,16 @@ record AttachmentImporter(
         pendingFile -> report.failed(Kind.FILES, nameOf(pendingFile.file()), reason));
   }
 
+  /**
+   * Stores one file at a time, because the writers of all rooms share the source and the fetcher.
+   */
   private Optional<Attachment> store(RoomId roomId, UserId author, PendingFile pendingFile) {
+    synchronized (source) {
+      return receive(roomId, author, pendingFile);
+    }
+  }
+
+  private Optional<Attachment> receive(RoomId roomId, UserId author, PendingFile pendingFile) {
     SourceFile file = pendingFile.file();
     FileReceiver receiver = ports.receiver();
     if (receiver == null) {

@@ -1,9 +1,8 @@
 package io.kodama.feature.importexport.imports;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Objects;
+import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +20,11 @@ record ImportItem(UUID id, @Nullable UUID root, @Nullable UUID quoted, SourceMes
         : UUID.nameUUIDFromBytes((id + "/" + number).getBytes(StandardCharsets.UTF_8));
   }
 
-  Stream<UUID> references() {
-    return Stream.of(root, quoted).filter(Objects::nonNull).map(Objects::requireNonNull);
+  List<UUID> references() {
+    if (root == null) {
+      return quoted == null ? List.of() : List.of(quoted);
+    }
+    return quoted == null ? List.of(root) : List.of(root, quoted);
   }
 
   /**
@@ -30,8 +32,7 @@ record ImportItem(UUID id, @Nullable UUID root, @Nullable UUID quoted, SourceMes
    */
   static UUID idOf(ImportSource source, String sourceRoomId, String message, int number) {
     return UUID.nameUUIDFromBytes(
-        "%s\n%s\n%s\n%d"
-            .formatted(source.name(), sourceRoomId, message, number)
+        (source.name() + "\n" + sourceRoomId + "\n" + message + "\n" + number)
             .getBytes(StandardCharsets.UTF_8));
   }
 }

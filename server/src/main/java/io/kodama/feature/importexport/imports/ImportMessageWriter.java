@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ImportMessageWriter {
 
-  private static final int BATCH_SIZE = 1_000;
+  static final int BATCH_SIZE = 1_000;
 
   /** A batch also ends at about this many bytes. */
   private static final int MAX_BATCH_BYTES = 8 << 20;
@@ -121,8 +121,8 @@ final class ImportMessageWriter {
     Set<UUID> ids = new LinkedHashSet<>();
     for (ImportItem item : pending.values()) {
       ids.add(item.id());
-      item.references().forEach(ids::add);
-      AttachmentImporter.parts(item).forEach(ids::add);
+      ids.addAll(item.references());
+      ids.addAll(AttachmentImporter.parts(item));
     }
     Map<UUID, Long> known =
         room == null ? Map.of() : ports.imports().findImportedMessages(room, ids);
@@ -163,7 +163,7 @@ final class ImportMessageWriter {
     List<PlannedChange> changes = new ArrayList<>();
     Set<UUID> drafted = new HashSet<>();
     for (ImportItem item : newItems) {
-      if (!isExclusive && item.references().anyMatch(drafted::contains)) {
+      if (!isExclusive && item.references().stream().anyMatch(drafted::contains)) {
         append(target, drafts, stored);
         seqs.putAll(stored);
         drafts.clear();
@@ -301,6 +301,9 @@ final class ImportMessageWriter {
   private static List<String> split(String text, boolean mayBeLong, boolean isNote) {
     if (isNote) {
       return NoteSplitter.split(text);
+    }
+    if (!text.isEmpty() && text.length() <= MessageText.MAX_CODE_POINTS) {
+      return List.of(text);
     }
     if (mayBeLong && MessageText.checkLong(text) == MessageText.Check.OK) {
       return List.of(text);

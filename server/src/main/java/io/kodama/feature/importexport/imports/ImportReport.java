@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** The outcome of every record in an export. Not thread-safe. */
+/**
+ * The outcome of every record in an export. Any thread may add to it, but read it only after the
+ * import.
+ */
 public final class ImportReport {
 
   /** The kinds of records that are counted. */
@@ -72,13 +75,13 @@ public final class ImportReport {
     add(kind, result, 1);
   }
 
-  void add(Kind kind, Result result, long count) {
+  synchronized void add(Kind kind, Result result, long count) {
     counts
         .computeIfAbsent(kind, any -> new EnumMap<>(Result.class))
         .merge(result, count, Long::sum);
   }
 
-  void skipped(Kind kind, SkipReason reason, String location) {
+  synchronized void skipped(Kind kind, SkipReason reason, String location) {
     add(kind, Result.LEFT_OUT);
     reasons.merge(reason, 1L, Long::sum);
     addDetail(reason.name(), printable(location) + " " + reason);
@@ -97,11 +100,11 @@ public final class ImportReport {
   }
 
   /** Reports a decision that the administrator should review, such as a changed username. */
-  void note(String sentence) {
+  synchronized void note(String sentence) {
     notes.add(printable(sentence));
   }
 
-  private void addDetail(String group, String line) {
+  private synchronized void addDetail(String group, String line) {
     skipped.accept(line);
     List<String> lines = details.computeIfAbsent(group, _ -> new ArrayList<>());
     if (lines.size() < MAX_DETAILS_PER_REASON) {

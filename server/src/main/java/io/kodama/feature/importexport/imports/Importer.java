@@ -1,12 +1,14 @@
 package io.kodama.feature.importexport.imports;
 
+import io.kodama.feature.importexport.imports.MessageSpool.RoomMessages;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -77,7 +79,7 @@ public final class Importer {
           new AccessRuleImporter(ports, accounts, contents.accessRules(), report);
       access.importGroups();
       write(spool, forwards, contents.rooms(), known, accounts, settings.maxFileSize());
-      forwards.sorted().forEachRemaining(new ForwardLinker(ports, source)::link);
+      forwards.forEach(new ForwardLinker(ports, source)::link);
       Map<String, Long> rooms =
           ports.imports().findMappings(ImportStore.Kind.ROOM, contents.rooms().keySet());
       access.importOthers(rooms);
@@ -102,28 +104,51 @@ public final class Importer {
     RoomImporter roomImporter = new RoomImporter(ports, accounts, report);
     Progress tracker = new Progress(spool.size());
     Map<String, SourceRoom> remaining = new LinkedHashMap<>(rooms);
-    Iterator<SourceMessage> messages = spool.sorted();
-    SourceMessage next = messages.hasNext() ? messages.next() : null;
-    while (!remaining.isEmpty()) {
-      String id = next == null ? remaining.keySet().iterator().next() : next.room();
-      SourceRoom room = Objects.requireNonNull(remaining.remove(id));
-      long since = next == null ? ports.clock().instant().toEpochMilli() : next.atMillis();
-      RoomImporter.Target target = roomImporter.findOrCreate(room, known.get(id), since);
-      AttachmentImporter files =
-          new AttachmentImporter(ports, source, report, target.name(), maxFileSize);
-      ImportMessageWriter writer =
-          new ImportMessageWriter(ports, source, accounts, report, room, target, files);
-      while (next != null && next.room().equals(id)) {
-        writer.add(next);
-        if (!ports.isDryRun() && next.extras().forward() != null) {
-          forwards.add(next);
+    try (RoomWriterPool writers = new RoomWriterPool()) {
+      for (RoomMessages next = spool.nextRoom(); next != null; next = spool.nextRoom()) {
+        RoomMessages messages = next;
+        SourceRoom room = Objects.requireNonNull(remaining.remove(messages.first().room()));
+        writers.await(other -> roomImporter.mayShareTarget(room, other));
+        RoomImporter.Target target =
+            roomImporter.findOrCreate(room, known.get(room.id()), messages.first().atMillis());
+        AttachmentImporter files =
+            new AttachmentImporter(ports, source, report, target.name(), maxFileSize);
+        ImportMessageWriter writer =
+            new ImportMessageWriter(ports, source, accounts, report, room, target, files);
+        Runnable finish = () -> roomImporter.finish(target, room, writer.authors());
+        if (messages.size() > ImportMessageWriter.BATCH_SIZE) {
+          writers.submit(room, () -> write(messages, writer, forwards, tracker), finish);
+        } else {
+          write(messages, writer, forwards, tracker);
+          finish.run();
         }
-        tracker.step();
-        next = messages.hasNext() ? messages.next() : null;
       }
-      writer.flush();
-      roomImporter.finish(target, room, writer.authors());
+      writers.await(_ -> true);
     }
+    for (SourceRoom empty : remaining.values()) {
+      RoomImporter.Target target =
+          roomImporter.findOrCreate(empty, known.get(empty.id()), ports.clock().millis());
+      roomImporter.finish(target, empty, Set.of());
+    }
+  }
+
+  private void write(
+      RoomMessages messages, ImportMessageWriter writer, MessageSpool forwards, Progress tracker)
+      throws IOException {
+    messages.forEach(
+        message -> {
+          if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException("interrupted");
+          }
+          writer.add(message);
+          if (!ports.isDryRun() && message.extras().forward() != null) {
+            synchronized (forwards) {
+              forwards.add(message);
+            }
+          }
+          tracker.step();
+        });
+    writer.flush();
   }
 
   /** Limits how often progress is reported. */
@@ -139,7 +164,7 @@ public final class Importer {
     }
   }
 
-  /** Periodically reports progress and the estimated remaining time. */
+  /** Periodically reports progress and the estimated remaining time. Thread-safe. */
   private final class Progress {
 
     private final long total;
@@ -151,7 +176,7 @@ public final class Importer {
       this.total = total;
     }
 
-    void step() {
+    synchronized void step() {
       processed++;
       if (throttle.isDue()) {
         double elapsedSeconds = (System.nanoTime() - startNanos) / 1e9;

@@ -220,31 +220,50 @@ public final class JsonRecords {
     }
 
     private boolean hasMoreInRecord() throws IOException {
-      return hasMore() && !(endsAtLine && (buffer[next] == '\n' || buffer[next] == '\r'));
+      return hasMore() && !(endsAtLine && isLineBreak(buffer[next]));
     }
 
-    private char nextChar() {
-      if (++length > MAX_LENGTH) {
+    /** Charges the next characters of the buffer to the record, and moves past them. */
+    private void consume(int count) {
+      length += count;
+      if (length > MAX_LENGTH) {
         throw exceeded("is longer than %,d characters".formatted(MAX_LENGTH));
       }
-      cost += MemoryBudget.parseCost(buffer[next]);
+      cost += MemoryBudget.parseCost(buffer, next, next + count);
       if (cost > MemoryBudget.MAX_BYTES) {
         throw exceeded("needs more than a quarter of the Java heap (-Xmx in KODAMA_JAVA_OPTS)");
       }
-      return buffer[next++];
+      next += count;
+    }
+
+    /** Returns how many of the buffered characters belong to the record, up to a limit. */
+    private int available(int limit) {
+      int stop = Math.min(end, next + limit);
+      if (endsAtLine) {
+        for (int at = next; at < stop; at++) {
+          if (isLineBreak(buffer[at])) {
+            return at - next;
+          }
+        }
+      }
+      return stop - next;
+    }
+
+    private static boolean isLineBreak(char character) {
+      return character == '\n' || character == '\r';
     }
 
     /** Returns whether the line has anything but white space. */
     boolean skipBlanks() throws IOException {
       while (hasMoreInRecord() && buffer[next] <= ' ') {
-        nextChar();
+        consume(1);
       }
       return hasMoreInRecord();
     }
 
     void finishLine() throws IOException {
       while (hasMoreInRecord()) {
-        nextChar();
+        consume(available(buffer.length));
       }
       if (hasMore() && buffer[next++] == '\r' && hasMore() && buffer[next] == '\n') {
         next++;
@@ -253,11 +272,13 @@ public final class JsonRecords {
 
     @Override
     public int read(char[] into, int offset, int maxChars) throws IOException {
-      int count = 0;
-      while (count < Math.min(maxChars, MAX_READ_AHEAD) && hasMoreInRecord()) {
-        into[offset + count++] = nextChar();
+      if (!hasMoreInRecord()) {
+        return maxChars > 0 ? -1 : 0;
       }
-      return count == 0 && maxChars > 0 ? -1 : count;
+      int count = available(Math.min(maxChars, MAX_READ_AHEAD));
+      System.arraycopy(buffer, next, into, offset, count);
+      consume(count);
+      return count;
     }
 
     @Override

@@ -50,7 +50,15 @@ public final class MemoryBudget {
     }
   }
 
-  static int parseCost(int character) {
+  static long parseCost(char[] text, int from, int to) {
+    long cost = 0;
+    for (int at = from; at < to; at++) {
+      cost += parseCost(text[at]);
+    }
+    return cost;
+  }
+
+  private static int parseCost(int character) {
     return COST_PER_CHARACTER + ParseCost.of(character);
   }
 

@@ -1,60 +1,37 @@
 package io.kodama.feature.importexport.imports;
 
-import static io.kodama.feature.importexport.imports.JsonRecords.JSON;
-
-import io.kodama.platform.runtime.ScratchFile;
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import io.kodama.feature.importexport.imports.SpoolFile.Entry;
+import io.kodama.feature.importexport.imports.SpoolFile.Segment;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
+import java.util.NavigableMap;
 import java.util.PriorityQueue;
-import java.util.function.Supplier;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sorts any number of messages by room and order, using an external merge sort. Messages that
- * exceed a small memory buffer are spilled to sorted files, which are merged at the end. Not
- * thread-safe.
+ * exceed a small memory buffer are spilled to sorted files, which are merged room by room. Not
+ * thread-safe, but each {@link RoomMessages} may be read by another thread.
  */
 final class MessageSpool implements AutoCloseable {
 
-  private static final int MAX_BUFFER_BYTES = 32 << 20;
-  private static final Comparator<SpoolEntry> ORDER =
-      Comparator.comparingInt(SpoolEntry::room)
-          .thenComparingLong(SpoolEntry::order)
-          .thenComparingLong(SpoolEntry::details);
+  private static final int MAX_BUFFER_BYTES = 24 << 20;
 
+  /** The memory of an entry besides its message. */
+  private static final int ENTRY_BYTES = 48;
+
+  private final SpooledMessageCodec codec = new SpooledMessageCodec();
   private final Map<String, Integer> rooms = new HashMap<>();
-  private final List<FileChannel> files = new ArrayList<>();
-  private List<SpoolEntry> entries = new ArrayList<>();
+  private final List<SpoolFile> files = new ArrayList<>();
+  private final NavigableMap<Integer, List<Entry>> buffer = new TreeMap<>();
   private int bytes;
   private long count;
-
-  /**
-   * @param message must be read once, before the next entry of the same run
-   */
-  private record SpoolEntry(int room, long order, long details, Supplier<String> message) {
-
-    SourceMessage read() {
-      try {
-        return JSON.readValue(message.get(), SourceMessage.class);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
-  }
+  private int readRooms;
 
   void add(SourceMessage message) throws IOException {
     if (message.size() > JsonRecords.MAX_LENGTH) {
@@ -62,11 +39,13 @@ final class MessageSpool implements AutoCloseable {
           "Message %s is longer than %,d characters. Remove or shorten it and import again."
               .formatted(message.id(), JsonRecords.MAX_LENGTH));
     }
-    String text = JSON.writeValueAsString(message);
-    int room = rooms.computeIfAbsent(message.room(), id -> rooms.size());
-    entries.add(new SpoolEntry(room, message.order(), count, () -> text));
+    int room = rooms.computeIfAbsent(message.room(), _ -> rooms.size());
+    byte[] encoded = codec.encode(message);
+    buffer
+        .computeIfAbsent(room, _ -> new ArrayList<>())
+        .add(new Entry(room, message.order(), encoded));
     count++;
-    bytes += 2 * text.length() + 64;
+    bytes += encoded.length + ENTRY_BYTES;
     if (bytes > MAX_BUFFER_BYTES) {
       spill();
     }
@@ -77,129 +56,126 @@ final class MessageSpool implements AutoCloseable {
   }
 
   private void spill() throws IOException {
-    entries.sort(ORDER);
-    FileChannel file = ScratchFile.open();
+    SpoolFile file = new SpoolFile();
     files.add(file);
-    DataOutputStream out =
-        new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file), 1 << 16));
-    for (SpoolEntry entry : entries) {
-      out.writeInt(entry.room());
-      out.writeLong(entry.order());
-      out.writeLong(entry.details());
-      byte[] message = entry.message().get().getBytes(StandardCharsets.UTF_8);
-      out.writeInt(message.length);
-      out.write(message);
-    }
-    out.flush();
-    entries = new ArrayList<>();
+    buffer.values().forEach(MessageSpool::sort);
+    file.write(buffer.values());
+    buffer.clear();
     bytes = 0;
   }
 
-  /**
-   * Returns all messages, sorted and grouped by room. Call once, after all messages have been
-   * added.
-   */
-  Iterator<SourceMessage> sorted() throws IOException {
-    entries.sort(ORDER);
-    PriorityQueue<Run> runs = new PriorityQueue<>(Comparator.comparing(Run::first, ORDER));
-    List<Run> all = new ArrayList<>();
-    all.add(new Run(entries.iterator()));
-    for (FileChannel file : files) {
-      all.add(new Run(new SpillFileIterator(file)));
-    }
-    all.stream().filter(run -> run.first != null).forEach(runs::add);
-    return new Iterator<>() {
-      @Override
-      public boolean hasNext() {
-        return !runs.isEmpty();
-      }
-
-      @Override
-      public SourceMessage next() {
-        Run run = runs.remove();
-        SourceMessage message = run.first().read();
-        if (run.advance()) {
-          runs.add(run);
-        }
-        return message;
-      }
-    };
+  private static void sort(List<Entry> entries) {
+    entries.sort(Comparator.comparingLong(Entry::order));
   }
 
-  /** A sorted run with one entry of lookahead. */
-  private static final class Run {
+  /**
+   * Returns the messages of the next room, in the order of the rooms' first messages, or null after
+   * the last room. Call it after all messages have been added.
+   */
+  @Nullable RoomMessages nextRoom() throws IOException {
+    if (readRooms == rooms.size()) {
+      return null;
+    }
+    int room = readRooms++;
+    List<Segment> segments = new ArrayList<>();
+    for (SpoolFile file : files) {
+      Segment segment = file.take(room);
+      if (segment != null) {
+        segments.add(segment);
+      }
+    }
+    List<Entry> buffered = buffer.remove(room);
+    if (buffered != null) {
+      sort(buffered);
+      segments.add(new BufferedSegment(buffered));
+    }
+    return new RoomMessages(segments);
+  }
 
-    private final Iterator<SpoolEntry> rest;
-    private @Nullable SpoolEntry first;
+  /** The messages of one room, by order. Ties keep the order in which they were added. */
+  final class RoomMessages {
 
-    Run(Iterator<SpoolEntry> entries) {
-      rest = entries;
-      advance();
+    private record Run(Segment segment, int number) {}
+
+    private final PriorityQueue<Run> runs =
+        new PriorityQueue<>(
+            Comparator.comparingLong((Run run) -> run.segment().nextOrder())
+                .thenComparingInt(Run::number));
+    private final SourceMessage first;
+    private final long size;
+
+    private RoomMessages(List<Segment> segments) throws IOException {
+      segments.forEach(segment -> runs.add(new Run(segment, runs.size())));
+      size = segments.stream().mapToLong(Segment::remaining).sum();
+      first = read();
     }
 
-    SpoolEntry first() {
-      if (first == null) {
-        throw new NoSuchElementException();
-      }
+    SourceMessage first() {
       return first;
     }
 
-    boolean advance() {
-      first = rest.hasNext() ? rest.next() : null;
-      return first != null;
+    long size() {
+      return size;
+    }
+
+    /** Reads all messages. Call it once. */
+    void forEach(MessageHandler handler) throws IOException {
+      handler.accept(first);
+      while (!runs.isEmpty()) {
+        handler.accept(read());
+      }
+    }
+
+    private SourceMessage read() throws IOException {
+      Run run = runs.remove();
+      byte[] message = run.segment().next();
+      if (run.segment().remaining() > 0) {
+        runs.add(run);
+      }
+      return codec.decode(message);
     }
   }
 
-  /**
-   * Reads the entries of one spill file. Only their keys are read ahead, however long the messages
-   * are.
-   */
-  private static final class SpillFileIterator implements Iterator<SpoolEntry> {
+  /** Receives messages. */
+  interface MessageHandler {
+    void accept(SourceMessage message) throws IOException;
+  }
 
-    private final DataInputStream in;
-    private long bytesLeft;
+  /** Reads the messages of all remaining rooms. */
+  void forEach(MessageHandler handler) throws IOException {
+    for (RoomMessages room = nextRoom(); room != null; room = nextRoom()) {
+      room.forEach(handler);
+    }
+  }
 
-    SpillFileIterator(FileChannel file) throws IOException {
-      bytesLeft = file.size();
-      in =
-          new DataInputStream(
-              new BufferedInputStream(Channels.newInputStream(file.position(0)), 1 << 16));
+  private static final class BufferedSegment implements Segment {
+
+    private final List<Entry> entries;
+    private int next;
+
+    BufferedSegment(List<Entry> entries) {
+      this.entries = entries;
     }
 
     @Override
-    public boolean hasNext() {
-      return bytesLeft > 0;
+    public int remaining() {
+      return entries.size() - next;
     }
 
     @Override
-    public SpoolEntry next() {
-      if (!hasNext()) {
-        throw new NoSuchElementException();
-      }
-      try {
-        return new SpoolEntry(in.readInt(), in.readLong(), in.readLong(), this::message);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+    public long nextOrder() {
+      return entries.get(next).order();
     }
 
-    private String message() {
-      try {
-        byte[] message = in.readNBytes(in.readInt());
-        bytesLeft -= 2 * Integer.BYTES + 2 * Long.BYTES + message.length;
-        if (bytesLeft == 0) {
-          in.close();
-        }
-        return new String(message, StandardCharsets.UTF_8);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+    @Override
+    public byte[] next() {
+      return entries.get(next++).message();
     }
   }
 
   @Override
   public void close() throws IOException {
-    for (FileChannel file : files) {
+    for (SpoolFile file : files) {
       file.close();
     }
   }

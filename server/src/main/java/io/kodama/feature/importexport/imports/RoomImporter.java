@@ -86,6 +86,13 @@ record RoomImporter(ImportDependencies ports, ImportAccountMatcher accounts, Imp
         id, isNew, known == null && previousSeq == 0 && !isInUse, isInUse, previousSeq, label);
   }
 
+  /** Returns whether two rooms of the export may become the same direct room. */
+  boolean mayShareTarget(SourceRoom one, SourceRoom other) {
+    return one.kind() == SourceRoom.Kind.DIRECT
+        && other.kind() == SourceRoom.Kind.DIRECT
+        && members(one).equals(members(other));
+  }
+
   private void reportSkipped(SourceRoom room, String label) {
     String topic = topic(room);
     for (String part : room.description()) {

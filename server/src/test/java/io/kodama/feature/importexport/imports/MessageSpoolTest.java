@@ -33,7 +33,7 @@ class MessageSpoolTest {
       assertThat(files()).isSubsetOf(before);
 
       List<Long> read = new ArrayList<>();
-      spool.sorted().forEachRemaining(message -> read.add(message.order()));
+      spool.forEach(message -> read.add(message.order()));
 
       List<Long> expected = new ArrayList<>();
       for (long i = 2; i <= MESSAGES; i += 2) {
