@@ -55,7 +55,9 @@ final class BlockKitConverter {
   }
 
   private Fragment blocks(JsonNode blocks) {
-    return join(PARAGRAPH, blocks.valueStream().map(this::block));
+    return blocks.isEmpty()
+        ? Fragment.EMPTY
+        : join(PARAGRAPH, blocks.valueStream().map(this::block));
   }
 
   private Fragment block(JsonNode block) {

@@ -78,8 +78,9 @@ record Fragment(String markdown, List<ObjectNode> nodes) {
 
   /** Wraps each node in a new one. */
   Fragment wrap(String type, String field) {
-    return new Fragment(
-        markdown, nodes.stream().map(inner -> node(type).<ObjectNode>set(field, inner)).toList());
+    List<ObjectNode> wrapped = new ArrayList<>(nodes);
+    wrapped.replaceAll(inner -> node(type).set(field, inner));
+    return new Fragment(markdown, wrapped);
   }
 
   /** Collects the nodes in an array of a new one, unless there are none. */

@@ -20,6 +20,9 @@ final class LabelledMentionResolver implements SlackMentionResolver {
 
   LabelledMentionResolver(SlackMentionResolver delegate, String text) {
     this.delegate = delegate;
+    if (text.indexOf('|') < 0) {
+      return;
+    }
     for (Matcher mention = MENTION.matcher(text); mention.find(); ) {
       labels.putIfAbsent(mention.group(1), mention.group(2));
     }

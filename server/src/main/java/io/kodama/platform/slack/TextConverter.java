@@ -64,7 +64,11 @@ record TextConverter(SlackMentionResolver names) {
 
   /** Returns a section with these lines of Markdown. */
   Fragment paragraph(String... lines) {
-    return formatted(Fragment.joinText("\n", Stream.of(lines))).wrap("section", "text");
+    return paragraph(Fragment.joinText("\n", Stream.of(lines)));
+  }
+
+  Fragment paragraph(String markdown) {
+    return formatted(markdown).wrap("section", "text");
   }
 
   private static Fragment literal(String text) {

@@ -11,7 +11,6 @@ import io.kodama.feature.importexport.imports.SourceMessage.SourceReaction;
 import io.kodama.platform.slack.SlackMentionResolver;
 import io.kodama.platform.slack.SlackMessageConverter;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -199,9 +198,14 @@ final class SlackMessageParser {
 
   /** Parses a Slack timestamp, which is decimal seconds and also serves as the message id. */
   private static Optional<Long> micros(String ts) {
-    if (!TS.matcher(ts).matches()) {
+    if (ts.isEmpty() || !TS.matcher(ts).matches()) {
       return Optional.empty();
     }
-    return Optional.of(new BigDecimal(ts).multiply(BigDecimal.valueOf(MICROS)).longValue());
+    int point = ts.indexOf('.');
+    if (point < 0) {
+      return Optional.of(Long.parseLong(ts) * MICROS);
+    }
+    long fraction = Long.parseLong(ts.substring(point + 1) + "00000", 0, 6, 10);
+    return Optional.of(Long.parseLong(ts, 0, point, 10) * MICROS + fraction);
   }
 }
