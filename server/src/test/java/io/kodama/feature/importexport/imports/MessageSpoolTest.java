@@ -46,6 +46,37 @@ class MessageSpoolTest {
     }
   }
 
+  @Test
+  void shouldKeepTheOrderOfTiesAcrossFilesAndEveryField() throws IOException {
+    List<SourceMessage> added = new ArrayList<>();
+    for (int i = 0; i < 20; i++) {
+      added.add(
+          new SourceMessage(
+              "room",
+              "author" + i % 3,
+              1_000 + i,
+              7,
+              "m" + i,
+              i % 2 == 0 ? null : "m0",
+              i % 3 == 0,
+              LARGE_TEXT + i,
+              2_000 + i,
+              i % 5 == 0,
+              List.of(new SourceMessage.SourceReaction("🍵", "bob")),
+              List.of(new SourceFile("a.txt", null, "https://example.com/" + i))));
+    }
+    List<SourceMessage> read = new ArrayList<>();
+
+    try (MessageSpool spool = new MessageSpool()) {
+      for (SourceMessage message : added) {
+        spool.add(message);
+      }
+      spool.forEach(read::add);
+    }
+
+    assertThat(read).isEqualTo(added);
+  }
+
   private static SourceMessage message(String room, long order) {
     return new SourceMessage(
         room,
