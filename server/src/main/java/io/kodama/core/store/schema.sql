@@ -467,7 +467,7 @@ $function$;
 
 -- Keeps large_threads equal to the followers. Purpose: derived data.
 CREATE TRIGGER large_thread_follower_added AFTER INSERT ON thread_followers
-  FOR EACH ROW WHEN (new.follows)
+  FOR EACH ROW WHEN (new.follows AND current_setting('kodama.importing'::text, true) IS DISTINCT FROM 'on'::text)
   EXECUTE FUNCTION list_follower();
 
 -- Keeps large_threads equal to the followers. Purpose: derived data.
@@ -661,7 +661,7 @@ $function$;
 
 -- Updates mentions for a new message, and at the first change of a plain one. Purpose: derived data.
 CREATE TRIGGER message_mentions_added AFTER INSERT ON message_changes
-  FOR EACH ROW WHEN (new.mentions IS NOT NULL OR new.deleted OR new.rev IS NOT NULL AND (new.extras -> 'groups'::text) IS NOT NULL)
+  FOR EACH ROW WHEN ((new.mentions IS NOT NULL OR new.deleted OR new.rev IS NOT NULL AND (new.extras -> 'groups'::text) IS NOT NULL) AND current_setting('kodama.importing'::text, true) IS DISTINCT FROM 'on'::text)
   EXECUTE FUNCTION note_mentions();
 
 -- Updates mentions after an edit or deletion. Purpose: derived data.
@@ -946,5 +946,5 @@ CREATE TRIGGER thread_replies_changed AFTER UPDATE OF replies ON message_changes
 
 -- Updates the followers of a thread after its first reply. Purpose: derived data.
 CREATE TRIGGER thread_started AFTER INSERT ON message_changes
-  FOR EACH ROW WHEN (new.replies IS NOT NULL)
+  FOR EACH ROW WHEN (new.replies IS NOT NULL AND current_setting('kodama.importing'::text, true) IS DISTINCT FROM 'on'::text)
   EXECUTE FUNCTION update_thread_followers();
