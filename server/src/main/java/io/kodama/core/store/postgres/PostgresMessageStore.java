@@ -66,12 +66,19 @@ public record PostgresMessageStore(ChatDatabase database, LongSupplier ids)
     }
     drafts.forEach(PostgresMessageStore::requireValidText);
     RemoteTier remote = database.remote();
-    return remote == null
-        ? database.transact(
-            "append " + drafts.size() + " drafts",
-            connection ->
-                new AppendBatch(connection, ids, database.presence(), waitForLocks).append(drafts))
-        : append(remote, drafts, waitForLocks);
+    if (remote != null) {
+      return append(remote, drafts, waitForLocks);
+    }
+    if (drafts.size() == 1) {
+      Optional<Message> stored = new SingleAppend(database, ids).tryAppend(drafts.getFirst());
+      if (stored.isPresent()) {
+        return List.of(new AppendOutcome.Stored(stored.get()));
+      }
+    }
+    return database.transact(
+        "append " + drafts.size() + " drafts",
+        connection ->
+            new AppendBatch(connection, ids, database.presence(), waitForLocks).append(drafts));
   }
 
   /**

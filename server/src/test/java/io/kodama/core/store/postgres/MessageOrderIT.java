@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 class MessageOrderIT {
 
   private static final int APPENDERS = 8;
-  private static final int BATCHES = 40;
+  private static final int BATCHES = 80;
   private static StoreFixture store;
 
   @BeforeAll
@@ -93,7 +93,8 @@ class MessageOrderIT {
   /** Checks that every appender gets the same message for the same draft. */
   private static void appendAtRandom(List<Draft> drafts, Random random, Map<UUID, Message> seen) {
     for (int i = 0; i < BATCHES; i++) {
-      List<Draft> batch = random.ints(25, 0, drafts.size()).mapToObj(drafts::get).toList();
+      int size = random.nextBoolean() ? 1 : 25; // a single draft has its own statement
+      List<Draft> batch = random.ints(size, 0, drafts.size()).mapToObj(drafts::get).toList();
       for (AppendOutcome outcome : store.messages.append(batch)) {
         Message message =
             switch (outcome) {
