@@ -33,6 +33,9 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
   /** The approximate size of a hint, excluding its text. */
   private static final long HINT_OVERHEAD_BYTES = 200;
 
+  /** Delivering messages up to this size is cheaper than waking the queue's thread. */
+  private static final long MAX_INLINE_BYTES = 32 << 10;
+
   private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(2);
 
   private final String gatewayId;
@@ -91,8 +94,11 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
     }
     List<Message> copy = List.copyOf(messages);
     long bytes = copy.stream().mapToLong(MemoryDelivery::estimateBytes).sum();
-    CompletableFuture<Void> done =
-        enqueue(bytes, receiver -> receiver.onMessages(copy, committedAt));
+    Consumer<Receiver> action = receiver -> receiver.onMessages(copy, committedAt);
+    if (bytes <= MAX_INLINE_BYTES && deliverIfIdle(action)) {
+      return CompletableFuture.completedFuture(null);
+    }
+    CompletableFuture<Void> done = enqueue(bytes, action);
     HintQueue queue = hintQueue;
     return queue == null || queue.isOverHalfFull() || done.isCompletedExceptionally()
         ? done
@@ -107,6 +113,13 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
   public CompletionStage<Void> publishSignal(RoomSignal signal) {
     long bytes = signal instanceof RoomSignal.Ephemeral message ? 2L * message.frame().length() : 0;
     return enqueue(HINT_OVERHEAD_BYTES + bytes, receiver -> receiver.onSignal(signal));
+  }
+
+  @Override
+  public void publishActivity(List<RoomSignal> signals) {
+    if (!deliverIfIdle(receiver -> signals.forEach(receiver::onSignal))) {
+      Delivery.super.publishActivity(signals);
+    }
   }
 
   @Override
@@ -147,6 +160,11 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
     return toGatewayId.equals(gatewayId)
         ? enqueue(HINT_OVERHEAD_BYTES, receiver -> receiver.onDirective(directive))
         : CompletableFuture.completedFuture(null);
+  }
+
+  private boolean deliverIfIdle(Consumer<Receiver> action) {
+    HintQueue queue = hintQueue;
+    return queue != null && queue.deliverIfIdle(action::accept);
   }
 
   private CompletableFuture<Void> enqueue(long bytes, Consumer<Receiver> action) {
