@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -48,11 +49,13 @@ public final class ReadMarkerHandler {
   private static final int BATCH_SIZE = 1_000;
 
   /**
-   * The time for a batch to fill. It precedes the batch, so that the head and the marker of an
-   * opened room share one even on a quiet gateway. A commit costs about as much for one marker as
-   * for ten. This pause is most of the time that opening a room takes.
+   * The time between two batches, because a commit costs about as much for one marker as for ten.
+   * On a busy gateway, this wait is most of the time that opening a room takes.
    */
-  private static final Duration BATCH_PAUSE = Duration.ofMillis(16);
+  private static final long BATCH_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(16);
+
+  /** Lets the head and the marker of an opened room share a batch on a quiet gateway. */
+  private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
@@ -65,6 +68,7 @@ public final class ReadMarkerHandler {
   private final Map<RoomUser, Long> pending = new ConcurrentHashMap<>();
   private final AtomicBoolean storing = new AtomicBoolean();
   private final LogThrottle logThrottle = new LogThrottle();
+  private volatile long nextBatchNanos = System.nanoTime();
 
   public ReadMarkerHandler(
       Delivery delivery,
@@ -141,9 +145,11 @@ public final class ReadMarkerHandler {
       while (hasPending()) {
         try {
           if (!wasFull) {
-            Thread.sleep(BATCH_PAUSE);
+            TimeUnit.NANOSECONDS.sleep(
+                Math.max(MIN_PAUSE_NANOS, nextBatchNanos - System.nanoTime()));
           }
           wasFull = runBatch();
+          nextBatchNanos = System.nanoTime() + BATCH_INTERVAL_NANOS;
           backoff.reset();
           logThrottle.reset();
         } catch (RuntimeException e) {
