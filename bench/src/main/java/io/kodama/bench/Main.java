@@ -172,6 +172,7 @@ public final class Main implements Runnable {
         new FilesScenario());
     addScenario(line, "slack", "Measure chat.postMessage calls of one bot.", new SlackScenario());
     addScenario(line, "idle", "Measure startup time and idle memory.", new IdleScenario());
+    line.addSubcommand(new SweepCommand());
     line.addSubcommand(new ScaleCommand());
     line.addSubcommand(new PublishCommand());
     line.addSubcommand(new CompareCommand());

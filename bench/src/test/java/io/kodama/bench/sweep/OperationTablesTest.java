@@ -1,0 +1,89 @@
+package io.kodama.bench.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Compares the sweep's tables with the operations that the manual lists. */
+class OperationTablesTest {
+
+  private final List<String> documented = new ArrayList<>();
+  private final List<String> excluded =
+      Resources.read("excluded.txt")
+          .lines()
+          .filter(line -> line.startsWith(" "))
+          .map(String::strip)
+          .toList();
+
+  OperationTablesTest() throws IOException {
+    String path = "";
+    String paths = section("openapi.yaml", "\npaths:", "\n[a-z]");
+    for (MatchResult key : find(paths, "^  (/\\S*):|^    (get|head|post|put|patch|delete):")) {
+      if (key.group(1) != null) {
+        path = key.group(1);
+      } else {
+        documented.add(key.group(2).toUpperCase(Locale.ROOT) + " " + path);
+      }
+    }
+    add("ws", section("asyncapi.yaml", "\n    hello:\n", "\n    welcome:"), "type: \\{const: (\\w+)}");
+    String slack = section("develop/slack.md", "## Web API methods", "\n## ");
+    add("slack", slack.replaceAll("(?m)^(\\|[^|]*\\|)?.*", "$1"), "`([\\w.]+)`");
+    add("mcp", section("develop/mcp.md", "## Tools", "\n## "), "^\\| `(\\w+)`");
+    add("cli", section("reference/cli.md", "## kodama\n", "\\z"), "^Usage: kodama ([a-z -]+) \\[-h](?! \\[COMMAND)");
+  }
+
+  private static String section(String page, String start, String endPattern) throws IOException {
+    String text = Files.readString(Path.of("../docs", page));
+    assertThat(text).contains(start);
+    return text.substring(text.indexOf(start) + start.length()).split(endPattern, 2)[0];
+  }
+
+  private static List<MatchResult> find(String text, String pattern) {
+    List<MatchResult> found =
+        Pattern.compile(pattern, Pattern.MULTILINE).matcher(text).results().toList();
+    assertThat(found).as(pattern).isNotEmpty();
+    return found;
+  }
+
+  private void add(String verb, String text, String pattern) {
+    find(text, pattern).forEach(name -> documented.add(verb + " " + name.group(1)));
+  }
+
+  /** Of two matching paths, the server chooses the one with fewer parameters. */
+  private Stream<String> operationOf(Step step) {
+    String call =
+        step.through() == Interface.CLI
+            ? "cli " + step.operation() + " " + step.argument()
+            : step.verb() + " " + step.operation().replaceAll("^~|\\?.*", "");
+    return documented.stream()
+        .filter(each -> call.matches(each.replaceAll("\\{\\w+}", "[^/]+") + "( .*)?"))
+        .min(Comparator.comparingLong(each -> each.chars().filter(c -> c == '{').count()))
+        .stream();
+  }
+
+  private List<String> timed() {
+    return Script.all().stream()
+        .flatMap(script -> script.steps().stream())
+        .flatMap(this::operationOf)
+        .toList();
+  }
+
+  @Test
+  void shouldTimeOrExcludeEveryOperation() {
+    List<String> timed = timed();
+
+    assertThat(documented.stream().filter(each -> !timed.contains(each)))
+        .as("add a step to a table in bench's sweep resources, or a reason to excluded.txt")
+        .containsExactlyInAnyOrderElementsOf(excluded);
+  }
+}

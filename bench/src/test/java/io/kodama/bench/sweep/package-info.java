@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.bench.sweep;
+
+import org.jspecify.annotations.NullMarked;
