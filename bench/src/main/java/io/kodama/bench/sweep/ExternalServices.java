@@ -1,6 +1,8 @@
 package io.kodama.bench.sweep;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -10,8 +12,6 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.Executors;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -44,8 +44,7 @@ final class ExternalServices implements AutoCloseable {
     http.createContext(path, exchange -> respond(exchange, responder));
   }
 
-  private static void respond(HttpExchange exchange, Responder responder)
-      throws IOException {
+  private static void respond(HttpExchange exchange, Responder responder) throws IOException {
     try (exchange) {
       String request = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
       byte[] response = responder.respond(request).getBytes(StandardCharsets.UTF_8);

@@ -15,7 +15,8 @@ final class HttpDriver implements Driver {
 
   private static final Pattern HEADERS = Pattern.compile("<(.*?)> ?(.*)");
 
-  private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final URI server;
 
   HttpDriver(URI server) {

@@ -42,7 +42,8 @@ final class JavaClientDriver implements Driver {
       case "search" -> api.as(token).posts().search(PostSearch.of(words[0]));
       case "history" -> await(client().history(words[0], Long.parseLong(words[1]), 200));
       case "send" -> await(client().send(words[0], "Hello"));
-      case "react" -> await(client().change(Change.react(words[0], Long.parseLong(words[1]), "👀")));
+      case "react" ->
+          await(client().change(Change.react(words[0], Long.parseLong(words[1]), "👀")));
       case "timeline" -> {
         timeline = client().timeline(words[0], timelineChanges::release);
         awaitMoreThan(0);

@@ -13,7 +13,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the operations, slowest first. A failed call fails the run, but a missed bound does not. */
+/**
+ * Lists the operations, slowest first. A failed call fails the run, but a missed bound does not.
+ */
 record SweepReport(Timings small, Timings large, int messages) {
 
   private static final int BOUND_MS = 100;
@@ -21,7 +23,8 @@ record SweepReport(Timings small, Timings large, int messages) {
   ScenarioResult result() {
     ReportTable slow =
         table(
-            "Over " + BOUND_MS + " ms at p95", each -> !each.isBulk() && each.millis(95) > BOUND_MS);
+            "Over " + BOUND_MS + " ms at p95",
+            each -> !each.isBulk() && each.millis(95) > BOUND_MS);
     List<String> problems =
         Stream.of(small, large)
             .flatMap(timings -> timings.failures().entrySet().stream())
@@ -49,7 +52,13 @@ record SweepReport(Timings small, Timings large, int messages) {
     return new ReportTable(
         title,
         List.of(
-            "Operation", "Interface", "Small p50", "Small p95", "Large p50", "Large p95", "Samples"),
+            "Operation",
+            "Interface",
+            "Small p50",
+            "Small p95",
+            "Large p50",
+            "Large p95",
+            "Samples"),
         large.samples().entrySet().stream()
             .filter(entry -> filter.test(entry.getValue()))
             .sorted(Comparator.comparingDouble(entry -> -entry.getValue().millis(95)))

@@ -35,11 +35,17 @@ class OperationTablesTest {
         documented.add(key.group(2).toUpperCase(Locale.ROOT) + " " + path);
       }
     }
-    add("ws", section("asyncapi.yaml", "\n    hello:\n", "\n    welcome:"), "type: \\{const: (\\w+)}");
+    add(
+        "ws",
+        section("asyncapi.yaml", "\n    hello:\n", "\n    welcome:"),
+        "type: \\{const: (\\w+)}");
     String slack = section("develop/slack.md", "## Web API methods", "\n## ");
     add("slack", slack.replaceAll("(?m)^(\\|[^|]*\\|)?.*", "$1"), "`([\\w.]+)`");
     add("mcp", section("develop/mcp.md", "## Tools", "\n## "), "^\\| `(\\w+)`");
-    add("cli", section("reference/cli.md", "## kodama\n", "\\z"), "^Usage: kodama ([a-z -]+) \\[-h](?! \\[COMMAND)");
+    add(
+        "cli",
+        section("reference/cli.md", "## kodama\n", "\\z"),
+        "^Usage: kodama ([a-z -]+) \\[-h](?! \\[COMMAND)");
   }
 
   private static String section(String page, String start, String endPattern) throws IOException {
