@@ -27,7 +27,7 @@ function timeToPaint(options: { path?: string; ready: string; timeout: number })
       if (shows(options.ready) && !shows("[aria-busy=true]")) {
         setTimeout(() => resolve(performance.now() - start));
       } else if (performance.now() - start > options.timeout) {
-        reject(new Error(`${options.ready} did not appear in ${document.body.innerText}`));
+        reject(new Error(`${options.ready} did not appear in ${document.body.textContent}`));
       } else {
         requestAnimationFrame(check);
       }
