@@ -5,6 +5,7 @@ CREATE TEMP TABLE threads AS
 SELECT room_id, root, count(*) - 1 AS replies, max(seq) AS last_reply, pg_temp.millis(max(at)) AS last_reply_ms, min(rev) AS rev,
   array_agg(user_id ORDER BY seq DESC) AS authors
 FROM history WHERE place <= 6 GROUP BY room_id, root;
+ANALYZE threads, room_members;
 INSERT INTO message_changes (room_id, seq, rev, replies)
 SELECT room_id, root, rev, ARRAY[replies, last_reply, last_reply_ms] || ARRAY(SELECT DISTINCT unnest(authors[:3])) FROM threads;
 INSERT INTO message_changes (room_id, seq, thread_seq, in_room, quiet, skipped, shown_seq)
@@ -18,9 +19,9 @@ SELECT pack_replies(2, 1), detect_large_thread(2, 1);
 
 -- Reactions, votes and confirmations come from three members. In the last 400 messages of room 1, they come from half of all users.
 CREATE TEMP TABLE responses AS
-SELECT room_id, seq, history.place, block, rev - number AS rev, members[1 + (seq + number) % cardinality(members)] AS user_id
+SELECT room_id, seq, history.place, block, rev - number AS rev, pg_temp.member(room_id, is_mine, users, (seq + number) % member_count) AS user_id
 FROM history JOIN plan USING (room_id, last_seq),
-  generate_series(1, CASE WHEN room_id = 1 AND seq > last_seq - 400 THEN cardinality(members) / 2 ELSE least(3, cardinality(members)) END) number
+  generate_series(1, CASE WHEN room_id = 1 AND seq > last_seq - 400 THEN member_count / 2 ELSE least(3, member_count) END) number
 WHERE history.place IN (7, 14) OR history.place = 11 AND block % 4 >= 2;
 CREATE TEMP TABLE tallies AS
 SELECT room_id, seq, place, block, max(rev) + 1 AS rev, count(*) AS total, to_jsonb((array_agg(user_id ORDER BY rev DESC))[:3]) AS newest
@@ -78,9 +79,9 @@ WHERE place = 11 AND block % 4 = 1 ORDER BY message_id, age DESC;
 
 -- Drafts, scheduled messages and series
 INSERT INTO drafts (user_id, room_id, thread_seq, rev, body, file_ids, device_ids, write_seqs)
-SELECT members[1], room_id, 0, room_id, '{"content": "A draft"}', '{}', '{}', '{}' FROM plan WHERE room_id % 5 = 3;
+SELECT owner_id, room_id, 0, room_id, '{"content": "A draft"}', '{}', '{}', '{}' FROM plan WHERE room_id % 5 = 3;
 INSERT INTO scheduled_messages (room_id, user_id, client_id, send_at, repeat_after, body, file_ids)
-SELECT room_id, members[1], client_id, now() + interval '300 days', CASE WHEN repeats THEN now() END,
+SELECT room_id, owner_id, client_id, now() + interval '300 days', CASE WHEN repeats THEN now() END,
   jsonb_build_object('content', 'Stand-up', 'client_id', client_id) || CASE WHEN repeats THEN
     '{"repeat": {"kind": "working_days", "time": "09:30", "time_zone": "UTC", "start_date": "2027-01-01", "on_day_off": "skip"}}' ELSE '{}' END::jsonb, '{}'
 FROM (SELECT *, gen_random_uuid() AS client_id, room_id % 2 = 1 AS repeats FROM plan WHERE room_id % 5 = 1) scheduled;
@@ -106,7 +107,7 @@ INSERT INTO group_members SELECT 1, id FROM people WHERE id <> 2 UNION ALL SELEC
 
 -- Integrations and custom emoji
 INSERT INTO bots (user_id, rights, commands, created_at) VALUES (2, '{read,write}', '[]', now());
-INSERT INTO webhooks (webhook_id, hash, room_id, name, made_by, created_at) SELECT room_id, room_id, room_id, 'Alerts', members[1], now() FROM plan WHERE room_type <> 'direct';
+INSERT INTO webhooks (webhook_id, hash, room_id, name, made_by, created_at) SELECT room_id, room_id, room_id, 'Alerts', owner_id, now() FROM plan WHERE room_type <> 'direct';
 INSERT INTO room_addresses (webhook_id, token, assigned_at, language) SELECT webhook_id, webhook_id, created_at, 'en' FROM webhooks WHERE room_id % 2 = 1;
 INSERT INTO emoji SELECT 'emoji' || id, md5(id::text), 'image/png', '', id, at FROM people WHERE id % 10 = 0;
 
