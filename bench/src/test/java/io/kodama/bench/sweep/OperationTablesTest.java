@@ -28,7 +28,9 @@ class OperationTablesTest {
   OperationTablesTest() throws IOException {
     String path = "";
     String paths = section("openapi.yaml", "\npaths:", "\n[a-z]");
-    for (MatchResult key : find(paths, "^  (/\\S*):|^    (get|head|post|put|patch|delete):")) {
+    // A deprecated alias starts by merging its operation.
+    for (MatchResult key :
+        find(paths, "^  (/\\S*):|^    (get|head|post|put|patch|delete):(?!\n +<<:)")) {
       if (key.group(1) != null) {
         path = key.group(1);
       } else {
@@ -41,7 +43,7 @@ class OperationTablesTest {
         "type: \\{const: (\\w+)}");
     String slack = section("develop/slack.md", "## Web API methods", "\n## ");
     add("slack", slack.replaceAll("(?m)^(\\|[^|]*\\|)?.*", "$1"), "`([\\w.]+)`");
-    add("mcp", section("develop/mcp.md", "## Tools", "\n## "), "^\\| `(\\w+)`");
+    add("mcp", section("develop/mcp.md", "## Tools", "\n## "), "^\\| `(?!read`|write`)(\\w+)`");
     add(
         "cli",
         section("reference/cli.md", "## kodama\n", "\\z"),
