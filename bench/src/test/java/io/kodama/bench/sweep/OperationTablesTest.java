@@ -14,10 +14,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Compares the sweep's tables with the operations that the manual lists. */
+/** Compares the sweep's tables with the references, and with the server's Slack methods and MCP tools. */
 class OperationTablesTest {
 
-  private final List<String> documented = new ArrayList<>();
+  private final List<String> operations = new ArrayList<>();
   private final List<String> excluded =
       Resources.read("excluded.txt")
           .lines()
@@ -34,16 +34,15 @@ class OperationTablesTest {
       if (key.group(1) != null) {
         path = key.group(1);
       } else {
-        documented.add(key.group(2).toUpperCase(Locale.ROOT) + " " + path);
+        operations.add(key.group(2).toUpperCase(Locale.ROOT) + " " + path);
       }
     }
     add(
         "ws",
         section("asyncapi.yaml", "\n    hello:\n", "\n    welcome:"),
         "type: \\{const: (\\w+)}");
-    String slack = section("develop/slack.md", "## Web API methods", "\n## ");
-    add("slack", slack.replaceAll("(?m)^(\\|[^|]*\\|)?.*", "$1"), "`([\\w.]+)`");
-    add("mcp", section("develop/mcp.md", "## Tools", "\n## "), "^\\| `(?!read`|write`)(\\w+)`");
+    add("slack", sources("slack"), "SlackMethod(?:\\.of)?\\(\\s*\"([\\w.]+)\"");
+    add("mcp", sources("mcp"), "Tool\\(\\s*\"(\\w+)\"");
     add(
         "cli",
         section("reference/cli.md", "## kodama\n", "\\z"),
@@ -56,6 +55,16 @@ class OperationTablesTest {
     return text.substring(text.indexOf(start) + start.length()).split(endPattern, 2)[0];
   }
 
+  private static String sources(String feature) throws IOException {
+    StringBuilder text = new StringBuilder();
+    try (Stream<Path> files = Files.walk(Path.of("../server/src/main/java/io/kodama/feature", feature))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        text.append(Files.readString(file));
+      }
+    }
+    return text.toString();
+  }
+
   private static List<MatchResult> find(String text, String pattern) {
     List<MatchResult> found =
         Pattern.compile(pattern, Pattern.MULTILINE).matcher(text).results().toList();
@@ -64,7 +73,7 @@ class OperationTablesTest {
   }
 
   private void add(String verb, String text, String pattern) {
-    find(text, pattern).forEach(name -> documented.add(verb + " " + name.group(1)));
+    find(text, pattern).forEach(name -> operations.add(verb + " " + name.group(1)));
   }
 
   /** Of two matching paths, the server chooses the one with fewer parameters. */
@@ -73,7 +82,7 @@ class OperationTablesTest {
         step.through() == Interface.CLI
             ? "cli " + step.operation() + " " + step.argument()
             : step.verb() + " " + step.operation().replaceAll("^~|\\?.*", "");
-    return documented.stream()
+    return operations.stream()
         .filter(each -> call.matches(each.replaceAll("\\{\\w+}", "[^/]+") + "( .*)?"))
         .min(Comparator.comparingLong(each -> each.chars().filter(c -> c == '{').count()))
         .stream();
@@ -90,8 +99,16 @@ class OperationTablesTest {
   void shouldTimeOrExcludeEveryOperation() {
     List<String> timed = timed();
 
-    assertThat(documented.stream().filter(each -> !timed.contains(each)))
+    assertThat(operations.stream().filter(each -> !timed.contains(each)))
         .as("add a step to a table in bench's sweep resources, or a reason to excluded.txt")
         .containsExactlyInAnyOrderElementsOf(excluded);
+  }
+
+  /** Fails if the patterns above stop finding some of the operations. */
+  @Test
+  void shouldKnowEveryTimedMethodAndTool() {
+    assertThat(Script.all().stream().flatMap(script -> script.steps().stream()))
+        .filteredOn(step -> step.through() == Interface.SLACK || step.through() == Interface.MCP)
+        .allMatch(step -> operations.contains(step.verb() + " " + step.operation()));
   }
 }
