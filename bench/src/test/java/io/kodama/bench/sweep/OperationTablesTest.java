@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Compares the sweep's tables with the references, and with the server's Slack methods and MCP tools. */
+/**
+ * Compares the sweep's tables with the references, and with the server's Slack methods and MCP
+ * tools.
+ */
 class OperationTablesTest {
 
   private final List<String> operations = new ArrayList<>();
@@ -41,7 +44,10 @@ class OperationTablesTest {
         "ws",
         section("asyncapi.yaml", "\n    hello:\n", "\n    welcome:"),
         "type: \\{const: (\\w+)}");
-    add("slack", sources("slack"), "SlackMethod(?:\\.of)?\\(\\s*\"([\\w.]+)\"");
+    add(
+        "slack",
+        sources("slack"),
+        "(?:SlackMethod(?:\\.of)?|\\bmethod(?:\\.equals)?|listing)\\(\\s*\"([\\w.]+)\"");
     add("mcp", sources("mcp"), "Tool\\(\\s*\"(\\w+)\"");
     add(
         "cli",
@@ -57,7 +63,8 @@ class OperationTablesTest {
 
   private static String sources(String feature) throws IOException {
     StringBuilder text = new StringBuilder();
-    try (Stream<Path> files = Files.walk(Path.of("../server/src/main/java/io/kodama/feature", feature))) {
+    try (Stream<Path> files =
+        Files.walk(Path.of("../server/src/main/java/io/kodama/feature", feature))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         text.append(Files.readString(file));
       }
