@@ -300,10 +300,11 @@ public final class ServerUnderTest implements AutoCloseable {
 
   /** Returns the resident memory of one process. */
   public static long residentBytes(ClusterComponent component) {
-    return component.pid().map(ServerUnderTest::rss).orElse(0L);
+    return component.pid().map(ServerUnderTest::residentBytesOf).orElse(0L);
   }
 
-  private static long rss(long pid) {
+  /** Returns the resident memory of any process, or 0 if it has exited. */
+  public static long residentBytesOf(long pid) {
     try {
       return Files.readAllLines(Path.of("/proc", String.valueOf(pid), "status")).stream()
           .filter(line -> line.startsWith("VmRSS:"))

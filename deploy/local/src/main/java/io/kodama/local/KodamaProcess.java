@@ -101,6 +101,10 @@ public final class KodamaProcess extends ClusterComponent {
     return "KODAMA_" + key.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
   }
 
+  public ServerProgram program() {
+    return program;
+  }
+
   public int port() {
     return port;
   }
