@@ -61,13 +61,16 @@ INSERT INTO usage_days (day, file_bytes, database_bytes) VALUES (:now::timestamp
 ON CONFLICT (day) DO UPDATE SET file_bytes = excluded.file_bytes, database_bytes = excluded.database_bytes
 
 -- name: list_days
--- A day without a storage sample has the previous one.
-SELECT period.day::text AS date, coalesce(d.active_users, 0) AS active_users, coalesce(d.messages, 0) AS messages, sample.file_bytes,
-  sample.database_bytes
-FROM (SELECT :now::timestamptz::date - age FROM generate_series(0, :days - 1) age) period (day)
-LEFT JOIN usage_days d USING (day)
-LEFT JOIN LATERAL (SELECT * FROM usage_days s WHERE s.day <= period.day AND s.file_bytes IS NOT NULL ORDER BY s.day DESC LIMIT 1) sample ON true
-ORDER BY period.day
+-- A day without a storage sample has the previous one. A running maximum finds it, because an import adds years of such days.
+SELECT p.day::text AS date, p.active_users, p.messages, sample.file_bytes, sample.database_bytes
+FROM (
+  SELECT day, coalesce(d.active_users, 0) AS active_users, coalesce(d.messages, 0) AS messages, coalesce(
+    max(day) FILTER (WHERE d.file_bytes IS NOT NULL) OVER (ORDER BY day),
+    (SELECT max(s.day) FROM usage_days s WHERE s.file_bytes IS NOT NULL AND s.day <= :now::timestamptz::date - :days::integer)) AS sampled_day
+  FROM (SELECT :now::timestamptz::date - age FROM generate_series(0, :days::integer - 1) age) period (day)
+  LEFT JOIN usage_days d USING (day)) p
+LEFT JOIN usage_days sample ON sample.day = p.sampled_day
+ORDER BY p.day
 
 -- name: count_active_users
 SELECT count(*) FROM user_activity WHERE days && daterange(:now::timestamptz::date - :days::integer, :now::timestamptz::date, '(]')
