@@ -11,7 +11,7 @@ SET jit = off;
 
 CREATE TEMP TABLE size AS
 SELECT messages, users, greatest(40, messages / 500) AS rooms, least(300, greatest(20, messages / 1000)) AS my_rooms, now() - interval '1095 days' AS start
-FROM given, greatest(400, messages / 200) users;
+FROM given, greatest(800, messages / 200) users;
 
 CREATE FUNCTION pg_temp.pick(a bigint, b bigint, choices bigint) RETURNS bigint IMMUTABLE RETURN (hashint8(a * 1000003 + b) & 2147483647) % choices;
 CREATE FUNCTION pg_temp.millis(at timestamptz) RETURNS bigint IMMUTABLE RETURN (extract(epoch FROM at - timestamptz 'epoch') * 1000)::bigint;

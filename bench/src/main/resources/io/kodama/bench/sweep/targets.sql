@@ -26,7 +26,9 @@ SELECT user_id AS id FROM users WHERE user_id BETWEEN 10 AND 1e9 AND user_id % 1
 -- name: dormant
 SELECT user_id AS id FROM users WHERE user_id BETWEEN 10 AND 1e9 AND user_id % 12 = 7;
 -- name: departed
-SELECT user_id AS id FROM users WHERE user_id BETWEEN 10 AND 1e9 AND user_id % 12 = 11;
+SELECT user_id AS id FROM users WHERE user_id BETWEEN 10 AND 1e9 AND user_id % 24 = 11;
+-- name: erased
+SELECT user_id AS id FROM users WHERE user_id BETWEEN 10 AND 1e9 AND user_id % 24 = 23;
 -- name: message
 SELECT * FROM mine WHERE seq % 20 = 18;
 -- name: unwanted
