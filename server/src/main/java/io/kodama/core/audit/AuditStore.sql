@@ -56,7 +56,7 @@ DELETE FROM audit_log_queue WHERE queued_at < :time
 -- Removes a user's names, email addresses and IP addresses, and keeps the user's ID. Entries that have a name instead of the
 -- ID are found through the account's current names and the former ones that the log recorded. The detail of an entry about the
 -- user remains only if it is known to describe something else.
-WITH about AS (SELECT detail, changes FROM audit_log WHERE target = :user_id::bigint::text),
+WITH about AS (SELECT number, detail, changes FROM audit_log WHERE target = :user_id::bigint::text AND length(target) < 20),
 names AS (
   SELECT lower(name) AS name
   FROM (SELECT unnest(ARRAY[username, email]) FROM users WHERE user_id = :user_id
@@ -70,7 +70,9 @@ matches AS (
          target = :user_id::bigint::text
            OR action = 'invite_made' AND EXISTS (SELECT FROM jsonb_array_elements(changes) c
                                                  WHERE c ->> 'field' = 'email' AND lower(c ->> 'after') IN (SELECT name FROM names)) AS is_about
-  FROM audit_log)
+  FROM audit_log WHERE number = ANY (ARRAY(
+    SELECT number FROM about UNION ALL SELECT number FROM audit_log WHERE user_id = :user_id
+    UNION ALL SELECT number FROM audit_log WHERE action IN ('sign_in_refused', 'mail_refused', 'invite_made'))))
 UPDATE audit_log a SET
   target = CASE WHEN is_named THEN '' ELSE target END,
   -- Without a signed-in actor, the request came from the user, for example during single sign-on.

@@ -87,6 +87,7 @@ CREATE TABLE message_changes (
 ) WITH (fillfactor=80);
 CREATE INDEX message_changes_deleted_in_room ON message_changes (room_id, seq) WHERE deleted AND skipped IS NULL;
 CREATE INDEX message_changes_pinned ON message_changes (room_id, pinned_at) WHERE pinned_at IS NOT NULL;
+CREATE INDEX message_changes_polls ON message_changes (room_id, seq) WHERE (extras -> 'poll'::text) IS NOT NULL;
 CREATE INDEX message_changes_reply_runs ON message_changes (room_id, shown_seq, seq DESC) WHERE shown_seq IS NOT NULL;
 CREATE INDEX message_changes_skipped ON message_changes (room_id, seq) WHERE skipped IS NOT NULL;
 CREATE INDEX message_changes_streaming ON message_changes (room_id, seq) WHERE (extras -> 'streaming'::text) IS NOT NULL;

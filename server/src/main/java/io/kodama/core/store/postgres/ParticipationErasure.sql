@@ -1,7 +1,7 @@
 -- name: list_polls_of_voter
 -- An option is [text, count, [voters]]. The details of a poll stay here when its message moves to the external store.
 SELECT seq FROM message_changes
-WHERE room_id = :room_id AND extras -> 'poll' -> 'options' @> to_jsonb(ARRAY[[[:user_id::bigint]]]) ORDER BY seq
+WHERE room_id = :room_id AND extras -> 'poll' IS NOT NULL AND extras -> 'poll' -> 'options' @> to_jsonb(ARRAY[[[:user_id::bigint]]]) ORDER BY seq
 
 -- name: delete_votes
 -- A trigger deletes them with the user, but an import can add more.
