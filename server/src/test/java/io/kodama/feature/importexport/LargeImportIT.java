@@ -3,6 +3,7 @@ package io.kodama.feature.importexport;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.core.store.MemoryRemoteMessageStore;
 import io.kodama.feature.importexport.exports.ExportStore;
 import io.kodama.feature.importexport.imports.ImportReport;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
@@ -11,12 +12,17 @@ import io.kodama.feature.importexport.imports.TestZips;
 import io.kodama.model.DraftBuilder;
 import io.kodama.model.Message;
 import io.kodama.model.Placement;
+import io.kodama.model.Reaction;
+import io.kodama.model.Revision;
 import io.kodama.model.RoomId;
+import io.kodama.model.ThreadSummary;
 import io.kodama.model.UserId;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -137,6 +143,35 @@ class LargeImportIT {
                 assertThat(message.revision().reactions().getFirst().count()).isEqualTo(2);
               });
     }
+  }
+
+  @Test
+  void shouldStoreTheSameHistoryWithAnExternalStore() throws Exception {
+    try (TestTeam tiered = new TestTeam(folder)) {
+      tiered.stores.database().useRemoteStore(new MemoryRemoteMessageStore(), true, Duration.ZERO);
+      tiered.importFrom(export);
+      RoomId room = new ExportStore(tiered.stores.database()).findRoomsByNameOrId("one").getFirst();
+
+      assertThat(tiered.messages(room))
+          .map(LargeImportIT::describe)
+          .containsExactlyElementsOf(
+              team.messages(room("one")).stream().map(LargeImportIT::describe).toList());
+    }
+  }
+
+  /** Omits the IDs, which differ between servers. */
+  private static String describe(Message message) {
+    Revision revision = message.revision();
+    ThreadSummary replies = revision.replies();
+    return Arrays.asList(
+            message.seq(),
+            message.content(),
+            message.placement(),
+            message.mentions().size(),
+            revision.editedAt(),
+            revision.reactions().stream().map(Reaction::count).toList(),
+            replies == null ? 0 : replies.count())
+        .toString();
   }
 
   @Test
