@@ -119,6 +119,9 @@ final class MrkdwnConverter {
 
   /** Doubles the marks for bold and strikethrough, and marks the pieces that are inside of code. */
   private static String emphasize(String text) {
+    if (text.indexOf('*') < 0 && text.indexOf('~') < 0 && text.indexOf('`') < 0) {
+      return text;
+    }
     List<String> spans = new ArrayList<>();
     String prose =
         TextSpans.replace(
