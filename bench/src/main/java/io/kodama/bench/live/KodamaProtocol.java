@@ -43,13 +43,9 @@ final class KodamaProtocol implements PubSubProtocol {
 
   @Override
   public void onOpen(LiveClient client) {
-    sendText(client, "{\"type\":\"hello\",\"token\":\"" + token + "\",\"device_id\":\"live\"}");
+    client.sendText("{\"type\":\"hello\",\"token\":\"" + token + "\",\"device_id\":\"live\"}");
     String ids = String.join("\",\"", watched);
-    sendText(client, "{\"type\":\"watch\",\"room_ids\":[\"" + ids + "\"]}");
-  }
-
-  private static void sendText(LiveClient client, String text) {
-    client.sendFrame(out -> out.writeCharSequence(text, StandardCharsets.US_ASCII));
+    client.sendText("{\"type\":\"watch\",\"room_ids\":[\"" + ids + "\"]}");
   }
 
   @Override

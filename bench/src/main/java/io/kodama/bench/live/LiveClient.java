@@ -3,6 +3,7 @@ package io.kodama.bench.live;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoop;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -16,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * A WebSocket subscriber that only counts events, to minimize the load generator's CPU use. Methods
  * run on its event loop unless noted otherwise.
  */
-final class LiveClient extends ByteToMessageDecoder {
+public final class LiveClient extends ByteToMessageDecoder {
 
   /** Payload size of every event. */
-  static final int DATA_BYTES = 100;
+  public static final int DATA_BYTES = 100;
 
   private static final int BINARY = 0x2;
   private static final int TEXT = 0x1;
@@ -28,7 +29,7 @@ final class LiveClient extends ByteToMessageDecoder {
   private static final int PONG = 0xA;
 
   private final URI server;
-  private final PubSubProtocol wireProtocol;
+  private final ClientProtocol wireProtocol;
   private final boolean usesTextFrames;
   private final EventCounter counter;
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
@@ -41,7 +42,7 @@ final class LiveClient extends ByteToMessageDecoder {
    * @param counter the counter of this client's event loop
    */
   LiveClient(
-      URI server, PubSubProtocol wireProtocol, boolean usesTextFrames, EventCounter counter) {
+      URI server, ClientProtocol wireProtocol, boolean usesTextFrames, EventCounter counter) {
     this.server = server;
     this.wireProtocol = wireProtocol;
     this.usesTextFrames = usesTextFrames;
@@ -53,16 +54,32 @@ final class LiveClient extends ByteToMessageDecoder {
     return ready;
   }
 
-  void markReady() {
+  public void markReady() {
     ready.complete(null);
   }
 
-  void recordEvents(int events) {
+  /** Closes the connection, and fails the wait for a client that is not subscribed yet. */
+  public void fail(String reason) {
+    ready.completeExceptionally(new IllegalStateException(reason));
+    close();
+  }
+
+  /** Returns the event loop. Thread-safe. */
+  public EventLoop loop() {
+    return Objects.requireNonNull(channel).eventLoop();
+  }
+
+  /** Returns whether the connection is open. Thread-safe. */
+  boolean isOpen() {
+    return Objects.requireNonNull(channel).isActive();
+  }
+
+  public void recordEvents(int events) {
     counter.add(events);
   }
 
   /** Sends one frame. */
-  void sendFrame(Consumer<ByteBuf> payload) {
+  public void sendFrame(Consumer<ByteBuf> payload) {
     Channel open = Objects.requireNonNull(channel);
     ByteBuf text = open.alloc().buffer();
     payload.accept(text);
@@ -71,25 +88,23 @@ final class LiveClient extends ByteToMessageDecoder {
     open.writeAndFlush(text, open.voidPromise());
   }
 
-  /** Sends one frame of ASCII text. Thread-safe. */
-  void send(String text) {
-    Objects.requireNonNull(channel)
-        .eventLoop()
-        .execute(() -> sendFrame(out -> out.writeCharSequence(text, StandardCharsets.US_ASCII)));
+  /** Sends one frame of ASCII text. */
+  public void sendText(String text) {
+    sendFrame(out -> out.writeCharSequence(text, StandardCharsets.US_ASCII));
   }
 
-  /** Publishes events to a room, one frame per event. Thread-safe. */
-  void publish(int room, int events) {
+  /** Sends the same frame several times, in one write. Thread-safe. */
+  void sendRepeated(Consumer<ByteBuf> payload, int times) {
     Channel open = Objects.requireNonNull(channel);
     open.eventLoop()
         .execute(
             () -> {
               ByteBuf one = open.alloc().buffer(256);
-              wireProtocol.encodePublish(room, one);
+              payload.accept(one);
               ByteBuf head = frameHeader(usesTextFrames ? TEXT : BINARY, one.readableBytes());
               int length = head.readableBytes() + one.readableBytes();
-              ByteBuf frames = open.alloc().buffer(events * length);
-              for (int i = 0; i < events; i++) {
+              ByteBuf frames = open.alloc().buffer(times * length);
+              for (int i = 0; i < times; i++) {
                 frames
                     .writeBytes(head, 0, head.readableBytes())
                     .writeBytes(one, 0, one.readableBytes());
@@ -152,8 +167,7 @@ final class LiveClient extends ByteToMessageDecoder {
         return;
       }
       if (!head.startsWith("HTTP/1.1 101")) {
-        ready.completeExceptionally(new IllegalStateException(head.lines().findFirst().orElse("")));
-        context.close();
+        fail(head.lines().findFirst().orElse(""));
         return;
       }
       in.skipBytes(end + 4);

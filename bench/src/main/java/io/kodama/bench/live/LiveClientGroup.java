@@ -1,23 +1,12 @@
 package io.kodama.bench.live;
 
-import io.netty.bootstrap.Bootstrap;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollSocketChannel;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -25,7 +14,6 @@ import org.HdrHistogram.Histogram;
  */
 public final class LiveClientGroup implements AutoCloseable {
 
-  private static final int MAX_CONCURRENT_CONNECTS = 256;
   private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
   /** Number of consecutive events that a client publishes when there are many rooms. */
@@ -36,9 +24,8 @@ public final class LiveClientGroup implements AutoCloseable {
   /** The result of a throughput run: the delivery rate and the number of lost deliveries. */
   public record Throughput(double deliveriesPerSecond, long lost) {}
 
-  private final EventLoopGroup loops;
-  private final Map<EventLoop, EventCounter> counts = new HashMap<>();
-  private final List<LiveClient> clients = new ArrayList<>();
+  private final List<PubSubProtocol> protocols;
+  private final ClientConnections clients;
   private final int rooms;
   private final int watchers;
 
@@ -50,7 +37,7 @@ public final class LiveClientGroup implements AutoCloseable {
    * @param protocols returns the protocol for a client number
    * @param watchers the number of watchers per room
    */
-  LiveClientGroup(
+  public LiveClientGroup(
       int threads,
       List<URI> servers,
       boolean usesTextFrames,
@@ -60,44 +47,26 @@ public final class LiveClientGroup implements AutoCloseable {
       int watchers) {
     this.rooms = rooms;
     this.watchers = watchers;
-    loops = new MultiThreadIoEventLoopGroup(threads, EpollIoHandler.newFactory());
-    Semaphore slots = new Semaphore(MAX_CONCURRENT_CONNECTS);
-    for (int i = 0; i < clientCount; i++) {
-      slots.acquireUninterruptibly();
-      URI server = servers.get(i % servers.size());
-      EventLoop loop = loops.next();
-      EventCounter count = counts.computeIfAbsent(loop, one -> new EventCounter());
-      LiveClient client = new LiveClient(server, protocols.apply(i), usesTextFrames, count);
-      clients.add(client);
-      client.ready().whenComplete((done, failure) -> slots.release());
-      new Bootstrap()
-          .group(loop)
-          .channel(EpollSocketChannel.class)
-          .option(ChannelOption.TCP_NODELAY, true)
-          .handler(client)
-          .connect(server.getHost(), server.getPort())
-          .addListener(
-              connected -> {
-                if (!connected.isSuccess()) {
-                  client.ready().completeExceptionally(connected.cause());
-                }
-              });
-    }
-    try {
-      clients.forEach(client -> client.ready().join());
-    } catch (CompletionException e) {
-      close();
-      throw new IllegalStateException("Some clients failed to connect to " + servers, e.getCause());
-    }
+    this.protocols = IntStream.range(0, clientCount).mapToObj(protocols).toList();
+    this.clients = new ClientConnections(threads, servers, usesTextFrames, this.protocols);
+  }
+
+  public ClientConnections connections() {
+    return clients;
+  }
+
+  private void publish(int room, int events) {
+    clients.get(room).sendRepeated(out -> protocols.get(room).encodePublish(room, out), events);
   }
 
   /** Sends a frame of ASCII text from one client. */
   void send(int client, String text) {
-    clients.get(client).send(text);
+    LiveClient sender = clients.get(client);
+    sender.loop().execute(() -> sender.sendText(text));
   }
 
-  long receivedCount() {
-    return counts.values().stream().mapToLong(EventCounter::events).sum();
+  public long receivedCount() {
+    return clients.receivedCount();
   }
 
   /**
@@ -127,7 +96,7 @@ public final class LiveClientGroup implements AutoCloseable {
     for (int i = 0; i < count; i++) {
       long before = receivedCount();
       long start = System.nanoTime();
-      clients.getFirst().publish(0, 1);
+      publish(0, 1);
       await(before + watchers); // a lost event counts as the full wait time
       last.recordValue((System.nanoTime() - start) / 1000);
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
@@ -156,12 +125,12 @@ public final class LiveClientGroup implements AutoCloseable {
       long due = (long) ((now - start) / 1e9 * Math.min(perSecond, 1e9));
       int next = (int) Math.min(Math.min(window - (sent - arrived), due - sent), 1_000);
       if (next > 0 && rooms == 1) {
-        clients.getFirst().publish(0, next);
+        publish(0, next);
         sent += next;
       } else if (next >= PUBLISH_BATCH_SIZE) {
         for (int i = 0; i < next / PUBLISH_BATCH_SIZE; i++) {
           int room = (int) (sent / PUBLISH_BATCH_SIZE % rooms);
-          clients.get(room).publish(room, PUBLISH_BATCH_SIZE);
+          publish(room, PUBLISH_BATCH_SIZE);
           sent += PUBLISH_BATCH_SIZE;
         }
       } else {
@@ -176,7 +145,6 @@ public final class LiveClientGroup implements AutoCloseable {
 
   @Override
   public void close() {
-    clients.forEach(LiveClient::close);
-    loops.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(3000);
+    clients.close();
   }
 }

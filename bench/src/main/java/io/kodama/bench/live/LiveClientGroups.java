@@ -1,5 +1,6 @@
 package io.kodama.bench.live;
 
+import io.kodama.bench.load.Population;
 import java.net.URI;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -17,6 +18,11 @@ public final class LiveClientGroups {
    */
   public record Topology(int clients, int rooms, int watchers) {
 
+    /** The maximum events in flight during a throughput run in many rooms. */
+    public static final int MANY_ROOMS_WINDOW = 10_000;
+
+    private static final int SINGLE_ROOM_WINDOW = 40;
+
     /** Returns a topology in which all clients watch one room. */
     public static Topology singleRoom(int clients) {
       return new Topology(clients, 1, clients);
@@ -32,6 +38,24 @@ public final class LiveClientGroups {
       return rooms == 1
           ? new int[] {0}
           : IntStream.range(client, client + watchers).map(room -> room % rooms).toArray();
+    }
+
+    /** Returns the client numbers of each room's watchers. */
+    public List<int[]> members() {
+      return rooms == 1
+          ? Population.Plan.singleRoom(clients)
+          : IntStream.range(0, rooms)
+              .mapToObj(
+                  room ->
+                      IntStream.range(0, watchers)
+                          .map(i -> Math.floorMod(room - i, clients))
+                          .toArray())
+              .toList();
+    }
+
+    /** Returns the maximum events in flight during a throughput run. */
+    public int window() {
+      return rooms == 1 ? SINGLE_ROOM_WINDOW : Math.min(MANY_ROOMS_WINDOW, watchers * rooms);
     }
   }
 

@@ -19,7 +19,7 @@ public final class LatencyRecorder {
     acks.recordValue(toMicros(nanos));
   }
 
-  void recordDelivery(long nanos) {
+  public void recordDelivery(long nanos) {
     deliveries.recordValue(toMicros(nanos));
   }
 

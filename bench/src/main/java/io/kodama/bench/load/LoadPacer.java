@@ -2,14 +2,12 @@ package io.kodama.bench.load;
 
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * Generates open-model load: messages are scheduled by a Poisson process, regardless of how the
@@ -26,8 +24,36 @@ public final class LoadPacer {
 
   private LoadPacer() {}
 
-  /** A sender and the room that it sends to. */
-  private record SendSlot(SimulatedUser member, SimulatedRoom room) {}
+  /** A user and the room that the user sends to. */
+  public interface Sender {
+
+    /** Returns the event loop on which the other methods are called. */
+    EventLoop loop();
+
+    /** Sends or buffers a message that was scheduled for this {@link System#nanoTime}. */
+    void send(long dueNanos);
+
+    /** Sends the buffered messages. */
+    default void flush() {}
+  }
+
+  private record SendSlot(SimulatedUser member, SimulatedRoom room) implements Sender {
+
+    @Override
+    public EventLoop loop() {
+      return member.loop();
+    }
+
+    @Override
+    public void send(long dueNanos) {
+      member.send(room, dueNanos);
+    }
+
+    @Override
+    public void flush() {
+      member.flush();
+    }
+  }
 
   /**
    * Sends at the given rate, round-robin over all users and their rooms.
@@ -36,14 +62,20 @@ public final class LoadPacer {
    */
   public static CompletableFuture<Void> run(
       List<SimulatedUser> members, double perSecond, double seconds, long seed) {
+    return pace(senders(members), perSecond, seconds, seed);
+  }
+
+  /** Does the same as {@link #run} for any senders. */
+  public static CompletableFuture<Void> pace(
+      List<? extends Sender> senders, double perSecond, double seconds, long seed) {
     long start = System.nanoTime() + 1_000_000;
     long end = start + (long) (seconds * 1e9);
     List<CompletableFuture<Void>> loops = new ArrayList<>();
     SplittableRandom random = new SplittableRandom(seed);
-    slotsByLoop(members)
+    byLoop(senders)
         .forEach(
             (loop, slots) -> {
-              double share = perSecond * slots.size() / countSlots(members);
+              double share = perSecond * slots.size() / senders.size();
               LoopPacer pace = new LoopPacer(loop, slots, 1e9 / share, start, end, random.split());
               loops.add(pace.done);
               loop.execute(pace::tick);
@@ -55,10 +87,10 @@ public final class LoadPacer {
   public static CompletableFuture<Void> burst(List<SimulatedUser> members, int messages) {
     long due = System.nanoTime();
     List<CompletableFuture<Void>> loops = new ArrayList<>();
-    Map<EventLoop, List<SendSlot>> byLoop = slotsByLoop(members);
+    Map<EventLoop, List<Sender>> byLoop = byLoop(senders(members));
     int rest = messages;
     int left = byLoop.size();
-    for (Map.Entry<EventLoop, List<SendSlot>> entry : byLoop.entrySet()) {
+    for (Map.Entry<EventLoop, List<Sender>> entry : byLoop.entrySet()) {
       int share = rest / left--;
       rest -= share;
       CompletableFuture<Void> done = new CompletableFuture<>();
@@ -71,17 +103,17 @@ public final class LoadPacer {
 
   private static void sendBatch(
       EventLoop loop,
-      List<SendSlot> slots,
+      List<Sender> slots,
       int from,
       int to,
       long due,
       CompletableFuture<Void> done) {
-    Set<SimulatedUser> dirty = new HashSet<>();
+    List<Sender> dirty = new ArrayList<>();
     int at = from;
     for (; at < to && at < from + BATCH_SIZE; at++) {
       send(slots.get(at % slots.size()), due, dirty);
     }
-    dirty.forEach(SimulatedUser::flush);
+    dirty.forEach(Sender::flush);
     if (at == to) {
       done.complete(null);
     } else {
@@ -90,42 +122,36 @@ public final class LoadPacer {
     }
   }
 
-  private static void send(SendSlot slot, long due, Set<SimulatedUser> dirty) {
-    slot.member.send(slot.room, due);
-    dirty.add(slot.member);
+  private static void send(Sender sender, long due, List<Sender> dirty) {
+    sender.send(due);
+    dirty.add(sender);
   }
 
-  private static int countSlots(List<SimulatedUser> members) {
-    return members.stream().mapToInt(member -> member.rooms().size()).sum();
+  private static List<SendSlot> senders(List<SimulatedUser> members) {
+    return members.stream()
+        .flatMap(member -> member.rooms().stream().map(room -> new SendSlot(member, room)))
+        .toList();
   }
 
-  private static Map<EventLoop, List<SendSlot>> slotsByLoop(List<SimulatedUser> members) {
-    Map<EventLoop, List<SendSlot>> slots = new HashMap<>();
-    for (SimulatedUser member : members) {
-      for (SimulatedRoom room : member.rooms()) {
-        slots
-            .computeIfAbsent(member.loop(), any -> new ArrayList<>())
-            .add(new SendSlot(member, room));
-      }
-    }
-    return slots;
+  private static Map<EventLoop, List<Sender>> byLoop(List<? extends Sender> senders) {
+    return senders.stream().collect(Collectors.groupingBy(Sender::loop));
   }
 
   private static final class LoopPacer {
 
     private final EventLoop loop;
-    private final List<SendSlot> slots;
+    private final List<Sender> slots;
     private final double meanIntervalNanos;
     private final long end;
     private final SplittableRandom random;
     private final CompletableFuture<Void> done = new CompletableFuture<>();
-    private final Set<SimulatedUser> dirty = new HashSet<>();
+    private final List<Sender> dirty = new ArrayList<>();
     private long due;
     private int next;
 
     LoopPacer(
         EventLoop loop,
-        List<SendSlot> slots,
+        List<Sender> slots,
         double meanIntervalNanos,
         long start,
         long end,
@@ -149,7 +175,7 @@ public final class LoadPacer {
         send(slots.get(next++ % slots.size()), due, dirty);
         due += nextInterval();
       }
-      dirty.forEach(SimulatedUser::flush);
+      dirty.forEach(Sender::flush);
       dirty.clear();
       if (due >= end) {
         done.complete(null);

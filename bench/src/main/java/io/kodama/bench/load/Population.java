@@ -88,28 +88,40 @@ public record Population(List<SimulatedUser> members, List<SimulatedRoom> rooms)
     FrameCodec codec = new FrameCodec();
     String content = "x".repeat(plan.contentChars);
     List<SimulatedRoom> rooms = new ArrayList<>(plan.rooms.size());
+    for (String id : createRooms(api, plan.name, plan.rooms, users)) {
+      int number = rooms.size();
+      SendTemplate template = new SendTemplate(ledger.ids(), codec, id, content);
+      rooms.add(new SimulatedRoom(number, id, template, plan.rooms.get(number).length));
+    }
+    return rooms;
+  }
+
+  /**
+   * Creates rooms in batches, and returns their IDs in the same order.
+   *
+   * @param rooms the zero-based member numbers of each room
+   */
+  public static List<String> createRooms(
+      Provisioner api, String name, List<int[]> rooms, List<Account> users) {
+    List<String> created = new ArrayList<>(rooms.size());
     int from = 0;
-    while (from < plan.rooms.size()) {
+    while (from < rooms.size()) {
       List<NewRoomsRoomsInner> batch = new ArrayList<>();
       int size = 0;
       int to = from;
-      while (to < plan.rooms.size() && batch.size() < ROOM_BATCH_SIZE && size < MEMBERS_PER_BATCH) {
-        int[] numbers = plan.rooms.get(to);
+      while (to < rooms.size() && batch.size() < ROOM_BATCH_SIZE && size < MEMBERS_PER_BATCH) {
+        int[] numbers = rooms.get(to);
         List<String> ids = IntStream.of(numbers).mapToObj(i -> users.get(i).userId()).toList();
         batch.add(
             numbers.length == 2
                 ? Provisioner.room(RoomType.DIRECT, null, ids)
-                : Provisioner.room(RoomType.GROUP, plan.name + "-" + to, ids));
+                : Provisioner.room(RoomType.GROUP, name + "-" + to, ids));
         size += numbers.length;
         to++;
       }
-      for (String id : api.createRooms(batch)) {
-        int number = rooms.size();
-        SendTemplate template = new SendTemplate(ledger.ids(), codec, id, content);
-        rooms.add(new SimulatedRoom(number, id, template, plan.rooms.get(number).length));
-      }
+      created.addAll(api.createRooms(batch));
       from = to;
     }
-    return rooms;
+    return created;
   }
 }

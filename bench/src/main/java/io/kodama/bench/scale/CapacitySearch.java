@@ -1,5 +1,6 @@
 package io.kodama.bench.scale;
 
+import io.kodama.bench.load.Bisection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -7,8 +8,6 @@ import java.util.OptionalInt;
 
 /** The trials of one number of gateways, which bracket and then bisect the users that they hold. */
 record CapacitySearch(List<Trial> trials) {
-  private static final double STEP = 1.3;
-  private static final double RESOLUTION = 1.07;
 
   /** Returns the most users that were held, or 0. */
   int held() {
@@ -32,18 +31,6 @@ record CapacitySearch(List<Trial> trials) {
     if (trials.isEmpty()) {
       return OptionalInt.of(first);
     }
-    int low = held();
-    if (failed().isEmpty()) {
-      return low >= max
-          ? OptionalInt.empty()
-          : OptionalInt.of((int) Math.min(max, Math.ceil(low * STEP)));
-    }
-    int high = failed().orElseThrow().users();
-    if (low == 0) {
-      return OptionalInt.of((int) Math.ceil(high / STEP));
-    }
-    return high <= low * RESOLUTION
-        ? OptionalInt.empty()
-        : OptionalInt.of((int) Math.sqrt((double) low * high));
+    return Bisection.next(held(), failed().map(Trial::users).orElse(0), max);
   }
 }

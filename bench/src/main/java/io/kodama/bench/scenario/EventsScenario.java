@@ -23,7 +23,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -40,10 +39,6 @@ public final class EventsScenario implements Scenario {
   private static final int LATENCY_SAMPLES = 100;
   private static final int SMALL_ROOM_SIZE = 10;
 
-  /** Maximum events in flight during a throughput run, for one room and for many rooms. */
-  private static final int SINGLE_ROOM_WINDOW = 40;
-
-  private static final int MANY_ROOMS_WINDOW = 10_000;
   private static final int MESSAGE_RATE = 1_200;
   private static final int BACKGROUND_WATCHERS = 1_000;
   private static final double BACKGROUND_EVENT_RATE = 100;
@@ -237,10 +232,7 @@ public final class EventsScenario implements Scenario {
       Supplier<CpuSnapshot> cpu,
       ClientGroupFactory factory) {
     try (LiveClientGroup group = factory.create()) {
-      int window =
-          topology.rooms() == 1
-              ? SINGLE_ROOM_WINDOW
-              : Math.min(MANY_ROOMS_WINDOW, SMALL_ROOM_SIZE * topology.rooms());
+      int window = topology.window();
       group.measureThroughput(window, Double.POSITIVE_INFINITY, run.warmUpSeconds(seconds) / 2.0);
       CpuSnapshot before = cpu.get();
       Throughput throughput = group.measureThroughput(window, Double.POSITIVE_INFINITY, seconds);
@@ -260,26 +252,13 @@ public final class EventsScenario implements Scenario {
   }
 
   private static LiveClientGroup connectToKodama(ScenarioContext run, Topology topology) {
-    run.populate(
-        topology.clients(),
-        topology.rooms() == 1 ? Population.Plan.singleRoom(topology.clients()) : members(topology));
+    run.populate(topology.clients(), topology.members());
     return LiveClientGroups.kodama(
         run.options().threads(),
         run.target().gateways().getFirst(),
         topology,
         run.members().stream().map(SimulatedUser::token).toList(),
         run.rooms().stream().map(SimulatedRoom::id).toList());
-  }
-
-  /** Returns the members of each room, which are its watchers. */
-  private static List<int[]> members(Topology topology) {
-    return IntStream.range(0, topology.rooms())
-        .mapToObj(
-            room ->
-                IntStream.range(0, topology.watchers())
-                    .map(i -> Math.floorMod(room - i, topology.clients()))
-                    .toArray())
-        .toList();
   }
 
   /** Returns the increase in p95 message latency under live event load, in milliseconds. */
@@ -292,7 +271,9 @@ public final class EventsScenario implements Scenario {
       IntFunction<CompletableFuture<Throughput>> events =
           time ->
               CompletableFuture.supplyAsync(
-                  () -> group.measureThroughput(MANY_ROOMS_WINDOW, BACKGROUND_EVENT_RATE, time),
+                  () ->
+                      group.measureThroughput(
+                          Topology.MANY_ROOMS_WINDOW, BACKGROUND_EVENT_RATE, time),
                   other);
       // Warm up both loads together: the JIT would recompile code that was optimized for only one.
       CompletableFuture<Throughput> warming = events.apply(run.warmUpSeconds(seconds));

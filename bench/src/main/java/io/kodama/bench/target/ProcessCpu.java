@@ -31,8 +31,14 @@ public final class ProcessCpu {
 
   /** Returns a component's process and its descendants. */
   public static List<ProcessHandle> processes(ClusterComponent component) {
-    return component.pid().flatMap(ProcessHandle::of).stream()
+    return withDescendants(component.pid().flatMap(ProcessHandle::of).stream().toList());
+  }
+
+  /** Returns processes and their descendants, each once. */
+  public static List<ProcessHandle> withDescendants(List<ProcessHandle> processes) {
+    return processes.stream()
         .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
+        .distinct()
         .toList();
   }
 

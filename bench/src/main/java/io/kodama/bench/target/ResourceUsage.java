@@ -52,7 +52,8 @@ public record ResourceUsage(
     return new ResourceUsage(server, postgres, other, jit, ProcessCpu.own(ProcessHandle.current()));
   }
 
-  private static long pssBytes(ProcessHandle process) {
+  /** Returns the proportional set size of one process. */
+  public static long pssBytes(ProcessHandle process) {
     return ProcessCpu.lines(ProcessCpu.directory(process.pid()).resolve("smaps_rollup"))
         .filter(line -> line.startsWith("Pss:"))
         .mapToLong(line -> 1024 * Long.parseLong(line.replaceAll("\\D", "")))

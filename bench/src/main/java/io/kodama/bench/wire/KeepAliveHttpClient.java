@@ -1,6 +1,7 @@
 package io.kodama.bench.wire;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -65,7 +66,12 @@ public final class KeepAliveHttpClient implements AutoCloseable {
 
   /** Sends a POST request and returns the whole response. */
   public HttpReply postForReply(String path, String json) throws IOException {
-    int status = post(path, json);
+    return sendForReply("POST", path, json);
+  }
+
+  /** Sends a request and returns the whole response. The body is empty for GET. */
+  public HttpReply sendForReply(String method, String path, String json) throws IOException {
+    int status = send(method, path, json);
     return new HttpReply(status, false, body);
   }
 
@@ -89,17 +95,30 @@ public final class KeepAliveHttpClient implements AutoCloseable {
     int status = Integer.parseInt(readLine().split(" ", 3)[1]);
     int length = 0;
     boolean closes = false;
+    boolean chunked = false;
     for (String header = readLine(); !header.isEmpty(); header = readLine()) {
       if (header.toLowerCase(Locale.ROOT).startsWith("content-length:")) {
         length = Integer.parseInt(header.substring(header.indexOf(':') + 1).strip());
       }
       closes |= header.equalsIgnoreCase("Connection: close");
+      chunked |= header.equalsIgnoreCase("Transfer-Encoding: chunked");
     }
-    body = in.readNBytes(length);
+    body = chunked ? readChunks() : in.readNBytes(length);
     if (closes) {
       socket.close();
     }
     return status;
+  }
+
+  private byte[] readChunks() throws IOException {
+    ByteArrayOutputStream chunks = new ByteArrayOutputStream();
+    int size;
+    do {
+      size = Integer.parseInt(readLine(), 16);
+      chunks.write(in.readNBytes(size));
+      readLine();
+    } while (size > 0);
+    return chunks.toByteArray();
   }
 
   private String readLine() throws IOException {
