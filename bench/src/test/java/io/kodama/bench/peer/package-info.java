@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.bench.peer;
+
+import org.jspecify.annotations.NullMarked;
