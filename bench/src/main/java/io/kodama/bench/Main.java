@@ -173,6 +173,7 @@ public final class Main implements Runnable {
     addScenario(line, "slack", "Measure chat.postMessage calls of one bot.", new SlackScenario());
     addScenario(line, "idle", "Measure startup time and idle memory.", new IdleScenario());
     line.addSubcommand(new SweepCommand());
+    line.addSubcommand(new PeersCommand());
     line.addSubcommand(new ScaleCommand());
     line.addSubcommand(new PublishCommand());
     line.addSubcommand(new CompareCommand());
