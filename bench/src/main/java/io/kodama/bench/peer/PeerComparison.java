@@ -126,7 +126,6 @@ public final class PeerComparison {
 
   /** Keeps one server's deferred work out of the next server's measurement. */
   private void awaitIdle() {
-    new ServerMeter(servers.stream().flatMap(server -> server.processes().stream()).toList())
-        .awaitIdle();
+    servers.forEach(server -> new ServerMeter(server.processes()).awaitIdle());
   }
 }

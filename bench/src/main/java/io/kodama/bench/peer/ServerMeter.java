@@ -9,9 +9,12 @@ import java.util.List;
 /** Reads the CPU time and the memory of processes and their descendants. */
 record ServerMeter(List<ProcessHandle> processes) {
 
-  private static final Duration IDLE_WINDOW = Duration.ofMillis(500);
-  private static final double IDLE_CORES = 0.1;
-  private static final int MAX_IDLE_WINDOWS = 120;
+  private static final Duration IDLE_WINDOW = Duration.ofMillis(250);
+
+  /** Above the tenth of a core with which an idle Centrifugo polls its database. */
+  private static final double IDLE_CORES = 0.2;
+
+  private static final int MAX_IDLE_WINDOWS = 240;
 
   double cpuSeconds() {
     return ProcessCpu.withDescendants(processes).stream()
