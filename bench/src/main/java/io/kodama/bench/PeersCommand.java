@@ -62,7 +62,7 @@ final class PeersCommand implements Callable<Integer> {
   private int users = 200;
 
   @Option(names = "--messages", description = "Stored messages for history and search.")
-  private int messages = 5_000;
+  private int messages = 2_500;
 
   @Option(names = "--max-rate", description = "The highest message rate to try, per second.")
   private int maxRate = 1_000_000;

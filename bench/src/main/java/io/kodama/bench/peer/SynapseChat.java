@@ -7,8 +7,6 @@ import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,15 +27,11 @@ final class SynapseChat implements Chat.Searchable {
   static final String CLIENT = "/_matrix/client/v3";
 
   /** Requests every message, and nothing that the benchmark does not need. */
-  private static final String SYNC =
-      CLIENT
-          + "/sync?set_presence=offline&timeout=20000&filter="
-          + URLEncoder.encode(
-              """
-              {"presence":{"not_types":["*"]},"account_data":{"not_types":["*"]},"room":{\
-              "timeline":{"limit":100},"ephemeral":{"not_types":["*"]},\
-              "account_data":{"not_types":["*"]}}}""",
-              StandardCharsets.UTF_8);
+  private static final String FILTER =
+      """
+      {"presence":{"not_types":["*"]},"account_data":{"not_types":["*"]},"room":{\
+      "timeline":{"limit":100},"ephemeral":{"not_types":["*"]},\
+      "account_data":{"not_types":["*"]}}}""";
 
   private static final String BODY = "/content/body";
 
@@ -59,19 +53,29 @@ final class SynapseChat implements Chat.Searchable {
       Inbox inbox = inboxes.get(user);
       BlockingQueue<String> outbox = new LinkedBlockingQueue<>();
       outboxes.add(outbox);
-      String since = readers.get(user).get(SYNC).json().path("next_batch").asText();
-      threads.execute(() -> receive(token, room, since, inbox));
+      String path = syncPath(readers.get(user));
+      String since = readers.get(user).get(path).json().path("next_batch").asText();
+      threads.execute(() -> receive(token, room, path, since, inbox));
       threads.execute(() -> sendQueued(token, room, outbox, inbox));
     }
   }
 
+  /** Stores the filter, because the server would validate an inline filter in every request. */
+  private static String syncPath(JsonApi api) throws IOException {
+    String user = api.get(CLIENT + "/account/whoami").json().path("user_id").asText();
+    JsonNode filter = api.send("POST", CLIENT + "/user/" + user + "/filter", FILTER).json();
+    return CLIENT
+        + "/sync?set_presence=offline&timeout=20000&filter="
+        + filter.required("filter_id").asText();
+  }
+
   /** Polls again after a failure, such as a timeout of an overloaded server. */
-  private void receive(String token, String room, String start, Inbox inbox) {
+  private void receive(String token, String room, String path, String start, Inbox inbox) {
     String since = start;
     try (JsonApi api = new JsonApi(server, token)) {
       while (!threads.isShutdown()) {
         try {
-          JsonNode sync = api.get(SYNC + "&since=" + since).json();
+          JsonNode sync = api.get(path + "&since=" + since).json();
           since = sync.path("next_batch").asText();
           JsonNode events = sync.at("/rooms/join").path(room).at("/timeline/events");
           JsonApi.texts(events, BODY).forEach(text -> inbox.onMessage(MessageTexts.stamp(text)));
