@@ -23,9 +23,10 @@ public final class Bisection {
           ? OptionalInt.empty()
           : OptionalInt.of((int) Math.min(max, Math.ceil(held * STEP)));
     }
-    int next = (int) (held == 0 ? Math.ceil(failed / STEP) : Math.sqrt((double) held * failed));
-    return failed <= held * RESOLUTION || next == held || next == failed
-        ? OptionalInt.empty()
-        : OptionalInt.of(next);
+    int next =
+        held == 0
+            ? Math.min(failed - 1, (int) Math.ceil(failed / STEP))
+            : (int) Math.sqrt((double) held * failed);
+    return failed <= held * RESOLUTION || next == held ? OptionalInt.empty() : OptionalInt.of(next);
   }
 }
