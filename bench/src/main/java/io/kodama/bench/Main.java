@@ -3,6 +3,7 @@ package io.kodama.bench;
 import io.kodama.bench.cost.CostCommand;
 import io.kodama.bench.publish.PublishCommand;
 import io.kodama.bench.regression.RegressionCommand;
+import io.kodama.bench.scenario.BulkScenario;
 import io.kodama.bench.scenario.BurstScenario;
 import io.kodama.bench.scenario.CapacityScenario;
 import io.kodama.bench.scenario.ChangesScenario;
@@ -171,6 +172,11 @@ public final class Main implements Runnable {
         "Measure 100 concurrent uploads and downloads under message load.",
         new FilesScenario());
     addScenario(line, "slack", "Measure chat.postMessage calls of one bot.", new SlackScenario());
+    addScenario(
+        line,
+        "bulk",
+        "Measure an import, its indexing, exports, a backup and a restore under message load.",
+        new BulkScenario(InstantSource.system()));
     addScenario(line, "idle", "Measure startup time and idle memory.", new IdleScenario());
     line.addSubcommand(new SweepCommand());
     line.addSubcommand(new PeersCommand());
