@@ -2,8 +2,7 @@ package io.kodama.feature.importexport.imports;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.IdentityHashMap;
 import java.util.Objects;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
@@ -32,7 +31,7 @@ final class RoomWriterPool implements AutoCloseable {
   private final ExecutorService threads =
       Executors.newFixedThreadPool(WRITERS, Thread.ofPlatform().name("import-", 1).factory());
   private final CompletionService<Boolean> completions = new ExecutorCompletionService<>(threads);
-  private final Map<Future<Boolean>, Task> running = new HashMap<>();
+  private final IdentityHashMap<Future<Boolean>, Task> running = new IdentityHashMap<>();
 
   /** Starts writing a room, and waits until a writer is free for the next one. */
   void submit(SourceRoom room, Writing writing, Runnable finish) throws IOException {
