@@ -37,7 +37,9 @@ class GatedDraftsTest {
           "note(editor coedited)");
 
   private static final String NEVER_IN_THE_INGEST_LOG =
-      "imported groupMentions(from to groupId) links(url title description site imageUrl) call(durationSeconds userIds missed)";
+      """
+      groupMentions(from to groupId) links(url title description site imageUrl) call(durationSeconds userIds missed)
+      importedState(mentions(from to userId) areMentionsExact editedAt reactions(user reaction))""";
 
   @Test
   void shouldGateEveryNewProperty() {
