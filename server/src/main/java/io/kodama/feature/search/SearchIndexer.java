@@ -17,7 +17,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -220,7 +219,7 @@ final class SearchIndexer implements AutoCloseable {
         Batch batch = batches.next();
         long startNanos = System.nanoTime();
         indexBatch(batch);
-        afterWork(startNanos, hasOldMessages(batch));
+        afterWork(startNanos, hasOld(batch.messages()) || hasOld(batch.changed()));
       }
     }
     updateCaughtUp();
@@ -237,10 +236,14 @@ final class SearchIndexer implements AutoCloseable {
     }
   }
 
-  private boolean hasOldMessages(Batch batch) {
+  private boolean hasOld(List<Message> messages) {
     Instant limit = clock.instant().minus(MAX_BACKGROUND_AGE);
-    return Stream.concat(batch.messages().stream(), batch.changed().stream())
-        .anyMatch(message -> message.timestamp().isBefore(limit));
+    for (Message message : messages) {
+      if (message.timestamp().isBefore(limit)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private void afterWork(long startNanos, boolean isOverdue) throws IOException {
