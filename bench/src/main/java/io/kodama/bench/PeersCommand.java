@@ -101,18 +101,8 @@ final class PeersCommand implements Callable<Integer> {
                 TerminalProgress.standardError())
             .run(rows.isEmpty() ? EnumSet.allOf(Row.class) : EnumSet.copyOf(rows));
     BenchmarkResult result =
-        new BenchmarkResult(
-            "peers",
-            "running servers",
-            "./kodama bench " + String.join(" ", line.getParseResult().originalArgs()),
-            start.toString(),
-            outcome.passed(),
-            machine,
-            outcome.metrics(),
-            outcome.tables(),
-            outcome.charts(),
-            outcome.reconciliation(),
-            outcome.notes());
+        ScenarioCommand.result(
+            "peers", "running servers", line, machine, start, outcome, outcome.notes());
     Path results =
         out == null
             ? Path.of("bench-results", "peers-" + start.toString().replaceAll("[:.]", ""))

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -188,12 +189,23 @@ final class ScenarioCommand implements Callable<Integer> {
     List<String> notes = new ArrayList<>(outcome.problems());
     notes.addAll(outcome.notes());
     notes.addAll(scenario.methodNotes());
-    List<String> arguments =
-        Objects.requireNonNull(spec).commandLine().getParseResult().originalArgs();
+    CommandLine line = Objects.requireNonNull(spec).commandLine();
+    return result(name, target.name(), line, machine, start, outcome, notes);
+  }
+
+  /** Returns the result of a run, with its command line but without API keys. */
+  static BenchmarkResult result(
+      String name,
+      String target,
+      CommandLine line,
+      MachineInfo machine,
+      Instant start,
+      ScenarioResult outcome,
+      List<String> notes) {
     return new BenchmarkResult(
         name,
-        target.name(),
-        "./kodama bench " + redactSecrets(arguments),
+        target,
+        "./kodama bench " + redactSecrets(line.getParseResult().originalArgs()),
         start.toString(),
         outcome.passed(),
         machine,

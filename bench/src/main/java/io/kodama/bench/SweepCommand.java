@@ -96,17 +96,13 @@ final class SweepCommand implements Callable<Integer> {
       terminal.clear();
     }
     BenchmarkResult result =
-        new BenchmarkResult(
+        ScenarioCommand.result(
             "sweep",
             "embedded",
-            "./kodama bench " + String.join(" ", line.getParseResult().originalArgs()),
-            start.toString(),
-            outcome.passed(),
+            line,
             machine,
-            outcome.metrics(),
-            outcome.tables(),
-            outcome.charts(),
-            outcome.reconciliation(),
+            start,
+            outcome,
             Stream.concat(outcome.problems().stream(), outcome.notes().stream()).toList());
     Path results =
         out == null
