@@ -240,6 +240,23 @@ describe("marking as read", () => {
     expect(current()).toMatchObject({ unread: 0, unreadMentions: 0 });
   });
 
+  it("is not delayed by requests for the room, which is fetched once afterwards", async () => {
+    const { server, current } = await connect(unread("r1", MENTION));
+    const response = Promise.withResolvers<{ rooms: [] }>();
+    vi.spyOn(server.chat.client.api.inbox, "markRead").mockReturnValue(response.promise);
+    const fetchRoom = vi.spyOn(server.chat.threads, "fetchRoom");
+    const marking = markRoomsRead(server.chat, [current()]);
+    await server.chat.rooms.load();
+    server.chat.rooms.invalidate("r1");
+    server.chat.refresher.flush();
+    expect(fetchRoom).not.toHaveBeenCalled();
+
+    response.resolve({ rooms: [] });
+    await marking;
+    await server.settle();
+    expect(fetchRoom).toHaveBeenCalledOnce();
+  });
+
   it("by viewing is reverted after the reads that are still pending", async () => {
     const { server, current } = await connect(unread("r1", MENTION));
     const { api } = server.chat.client;

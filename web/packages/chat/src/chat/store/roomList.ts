@@ -206,7 +206,11 @@ export class RoomList {
 
   #refetch(roomId: string): void {
     this.verifyUnreadCount(roomId, false);
-    this.#refresher.enqueue(`room ${roomId}`, () => this.#fetchOne(roomId));
+    this.#refresher.enqueue(`room ${roomId}`, () => {
+      // While a change is unsaved, a request would only delay it: the response would be discarded.
+      const saved = this.unsaved.get(roomId);
+      return saved ? saved.then(() => this.#refetch(roomId)) : this.#fetchOne(roomId);
+    });
   }
 
   async #fetchOne(roomId: string): Promise<void> {
