@@ -34,6 +34,11 @@ is_ready() { # is_ready INDEX
   done
 }
 
+# Maven reports errors anywhere in its log. The other tools end with them, and a tested program may log its own in Maven's format.
+errors_of() { # errors_of LOG
+  { grep -aq '^\[INFO\] Scanning for projects' "$1" && grep -aE '^\[(ERROR|WARNING.*\.java)' "$1"; } || cat "$1"
+}
+
 run_step() { # run_step INDEX
   local name=${step_names[$1]} need status=0 times TIMEFORMAT='%0R %0U %0S'
   for need in ${step_needs[$1]//,/ }; do
@@ -47,7 +52,7 @@ run_step() { # run_step INDEX
   if [ "$status" = 0 ]; then
     echo "finished $name (${times%% *} s)"
   else
-    { grep -aE '^\[(ERROR|WARNING.*\.java)' "$logs/$name.log" || cat "$logs/$name.log"; } | tail -n 60
+    errors_of "$logs/$name.log" | tail -n 60
     echo "FAILED   $name: see $logs/$name.log"
   fi
   return "$status"

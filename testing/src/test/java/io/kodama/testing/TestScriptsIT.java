@@ -66,6 +66,22 @@ class TestScriptsIT {
   }
 
   @Test
+  void shouldPrintTheErrorsOfMavenAndTheEndOfAnyOtherLog() throws Exception {
+    List<String> output =
+        run(
+            """
+            fail() { printf '%s\\n' "$@" && false; }
+            enqueue java - alone 0 fail '[INFO] Scanning for projects...' '[ERROR] RoomsIT' '[INFO] Total time'
+            enqueue browser - alone 0 fail '[ERROR] a bot lost its connection' '1 failed: chat.test.ts'
+            run_queue || echo failed
+            """);
+
+    assertThat(output)
+        .containsSubsequence("[ERROR] RoomsIT", "1 failed: chat.test.ts", "failed")
+        .doesNotContain("[INFO] Total time");
+  }
+
+  @Test
   void shouldFailIfOneRepetitionFails() throws Exception {
     assertThat(run("repeat=3; suite flaky - - 0 test != flaky-2; run_queue || echo failed"))
         .endsWith("failed");
