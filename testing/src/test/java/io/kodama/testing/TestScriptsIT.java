@@ -155,6 +155,22 @@ class TestScriptsIT {
   }
 
   @Test
+  void shouldLeaveOutSystemTestsOnlyInAShortRun() throws Exception {
+    String queue =
+        """
+        repeat=1 package=false
+        has() { true; }
+        suite() { [[ $* != *short-excludes* ]] || echo "$1"; }
+        queue_system_tier
+        """;
+
+    assertThat(run("short=false; " + queue)).isEmpty();
+    assertThat(run("short=true; " + queue))
+        .containsExactly(
+            "browser-system", "server-system", "java-cluster", "server-platform", "other-system");
+  }
+
+  @Test
   void shouldGiveEachRepetitionAnotherSeedUnlessOneIsNamed() throws Exception {
     assertThat(run("slow_seed slow; slow_seed slow-2; seed=42; slow_seed slow-2"))
         .containsExactly("1", "2", "42");
