@@ -63,22 +63,22 @@ queue_changed_browser_tests() {
 }
 
 queue_system_tier() {
-  local java=(-Psystem-tier) browser=(--workers=2) excludes=$PWD/scripts/testing/short-excludes
-  ! $short || java+=("-Dsurefire.excludesFile=$excludes-java.txt") browser+=("--test-list-invert=$excludes-browser.txt")
-  local single=("${java[@]}" '-Dtests.included=system & !cluster')
+  local surefire=(-Psystem-tier) playwright=(--workers=2) excludes=$PWD/scripts/testing/short-excludes
+  ! $short || surefire+=("-Dsurefire.excludesFile=$excludes-java.txt") playwright+=("--test-list-invert=$excludes-browser.txt")
+  local single=("${surefire[@]}" '-Dtests.included=system & !cluster')
   # System tests often wait for a process or a timeout, so three run at a time. The first suite runs two of them.
   # shellcheck disable=SC2034  # read by run_queue
   ! has node || ! has chromium || [ "$repeat" != 1 ] || third_slot_after=browser-system
   ! has node || enqueue manual web-build manual 60 check_manual
-  suite browser-system "$servers" - 900 browser_tests '--grep-invert=@journey|@long|cluster\.test\.ts' "${browser[@]}"
+  suite browser-system "$servers" - 900 browser_tests '--grep-invert=@journey|@long|cluster\.test\.ts' "${playwright[@]}"
   suite browser-cluster "$servers" cluster 100 browser_tests e2e/test/cluster.test.ts '--grep-invert=@journey|@long'
   # Its 150 classes share one JVM, and exhaust the default heap.
   suite server-system "$servers" - 1300 server_tests "${single[@]}" -Dtests.heap=2g '-Dtests.classes=**/*Test.java,**/*IT.java,!**/kodama/platform/**'
-  suite java-cluster "$servers" cluster 750 java_tests "${java[@]}" '-Dtests.included=system & cluster'
+  suite java-cluster "$servers" cluster 750 java_tests "${surefire[@]}" '-Dtests.included=system & cluster'
   queue_package_check
   suite server-platform "$servers" - 350 server_tests "${single[@]}" '-Dtests.classes=**/kodama/platform/**/*Test.java,**/kodama/platform/**/*IT.java'
   suite server-features "$servers" - 300 server_tests '-Dtests.classes=**/kodama/feature/**/*IT.java'
-  suite other-system "$servers" - 150 java_tests "${java[@]}" -DskipServerTests '-Dtests.excluded=long | faults | cluster'
+  suite other-system "$servers" - 150 java_tests "${surefire[@]}" -DskipServerTests '-Dtests.excluded=long | faults | cluster'
   # The run has a fixed length. On a busy machine, it would have time for fewer faults.
   suite fault-injection "$servers" alone 200 java_tests -Psystem-tier -pl verify -am -Dtest=VerifyIT -Dsurefire.failIfNoSpecifiedTests=false
   # Runs last, because the launcher may rebuild the JARs that other steps use.
