@@ -1,11 +1,12 @@
 import { useChat, useName } from "@kodama/chat";
 import { FileAnchor, useFileLink } from "@kodama/chat/attachments";
+import { useRoomMessageEvents } from "@kodama/chat/messages";
 import type { Message, SentFile } from "@kodama/client";
 import { Empty, FileName, Link } from "@kodama/ui";
 import { useDates, useFormatSize, useT, useToday } from "@kodama/ui/i18n";
 import { LoadMore, usePages } from "@kodama/ui/requests";
 import { Download } from "lucide-react";
-import { useCallback, useEffect } from "react";
+import { useCallback } from "react";
 import { FileThumbnail } from "./FileThumbnail";
 
 const PAGE_SIZE = 30;
@@ -26,19 +27,11 @@ export function RoomFiles({ roomId }: { readonly roomId: string }) {
   const pages = usePages(load);
   const { items, change } = pages;
 
-  useEffect(() => {
-    const follow = (message: Message) => {
-      if (message.roomId === roomId && (message.files || message.messageType === "deleted")) {
-        change((before) => withMessage(before, message));
-      }
-    };
-    const ends = [client.on("message", follow), client.on("changed", follow)];
-    return () => {
-      for (const end of ends) {
-        end();
-      }
-    };
-  }, [client, roomId, change]);
+  useRoomMessageEvents(roomId, (message) => {
+    if (message.files || message.messageType === "deleted") {
+      change((before) => withMessage(before, message));
+    }
+  });
   return (
     <section aria-label={t("files.title")} className="px-2 pt-3">
       {items.length === 0 && !pages.loading && pages.failure == null && (

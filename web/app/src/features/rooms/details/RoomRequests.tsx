@@ -1,12 +1,12 @@
 import { useChat, useUsers } from "@kodama/chat";
 import { usePreview } from "@kodama/chat/content";
-import { routeOf } from "@kodama/chat/messages";
+import { routeOf, useRoomMessageEvents } from "@kodama/chat/messages";
 import { DueLabel, isFinished } from "@kodama/chat/tasks";
 import { type Message, type MessageRequest, mergeNewer } from "@kodama/client";
 import { Empty, Link, SegmentedControl } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
 import { isEmptyList, LoadMore, usePages } from "@kodama/ui/requests";
-import { useCallback, useEffect, useEffectEvent, useMemo, useState } from "react";
+import { useCallback, useMemo, useState } from "react";
 
 const FILTERS = ["open", "finished"] as const;
 type Filter = (typeof FILTERS)[number];
@@ -43,9 +43,9 @@ function Requests({ roomId, status }: { readonly roomId: string; readonly status
       [client, roomId, status],
     ),
   );
-  const follow = useEffectEvent((message: Message) => {
+  useRoomMessageEvents(roomId, (message) => {
     const isIt = ({ messageId }: Message) => messageId === message.messageId;
-    if (message.roomId !== roomId || !(message.request || pages.items.some(isIt))) {
+    if (!message.request && !pages.items.some(isIt)) {
       return;
     }
     pages.change((before) => {
@@ -55,12 +55,6 @@ function Requests({ roomId, status }: { readonly roomId: string; readonly status
       return belongs ? [...others, next].sort((a, b) => b.seq - a.seq) : others;
     });
   });
-  useEffect(() => {
-    const ends = (["message", "changed"] as const).map((name) =>
-      client.on(name, (message) => follow(message)),
-    );
-    return () => ends.forEach((end) => void end());
-  }, [client]);
   // A later page can repeat a message that an event has added.
   const messages = [...new Map(pages.items.map((message) => [message.seq, message])).values()];
   return (

@@ -5,3 +5,4 @@ export { routeOf } from "./navigation";
 export { canPost, managesAsMember } from "./permissions";
 export { restoreReminder, setReminder } from "./reminders";
 export { useDestinations } from "./useDestinations";
+export { useRoomMessageEvents } from "./useRoomMessageEvents";
