@@ -66,14 +66,14 @@ queue_system_tier() {
   local surefire=(-Psystem-tier) playwright=(--workers=2) excludes=$PWD/scripts/testing/short-excludes
   ! $short || surefire+=("-Dsurefire.excludesFile=$excludes-java.txt") playwright+=("--test-list-invert=$excludes-browser.txt")
   local single=("${surefire[@]}" '-Dtests.included=system & !cluster')
-  # System tests often wait for a process or a timeout, so three run at a time. The first suite runs two of them.
+  # System tests often wait for a process or a timeout, so three run at a time. The browser suite runs two of them.
   # shellcheck disable=SC2034  # read by run_queue
   ! has node || ! has chromium || [ "$repeat" != 1 ] || third_slot_after=browser-system
+  # The longest suite. Its 150 classes share one JVM, and exhaust the default heap.
+  suite server-system "$servers" - 1300 server_tests "${single[@]}" -Dtests.heap=2g '-Dtests.classes=**/*Test.java,**/*IT.java,!**/kodama/platform/**'
   ! has node || enqueue manual web-build manual 60 check_manual
   suite browser-system "$servers" - 900 browser_tests '--grep-invert=@journey|@long|cluster\.test\.ts' "${playwright[@]}"
   suite browser-cluster "$servers" cluster 100 browser_tests e2e/test/cluster.test.ts '--grep-invert=@journey|@long'
-  # Its 150 classes share one JVM, and exhaust the default heap.
-  suite server-system "$servers" - 1300 server_tests "${single[@]}" -Dtests.heap=2g '-Dtests.classes=**/*Test.java,**/*IT.java,!**/kodama/platform/**'
   suite java-cluster "$servers" cluster 750 java_tests "${surefire[@]}" '-Dtests.included=system & cluster'
   queue_package_check
   suite server-platform "$servers" - 350 server_tests "${single[@]}" '-Dtests.classes=**/kodama/platform/**/*Test.java,**/kodama/platform/**/*IT.java'

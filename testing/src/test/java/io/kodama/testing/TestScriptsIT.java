@@ -167,7 +167,7 @@ class TestScriptsIT {
     assertThat(run("short=false; " + queue)).isEmpty();
     assertThat(run("short=true; " + queue))
         .containsExactly(
-            "browser-system", "server-system", "java-cluster", "server-platform", "other-system");
+            "server-system", "browser-system", "java-cluster", "server-platform", "other-system");
   }
 
   @Test
