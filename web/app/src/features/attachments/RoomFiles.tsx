@@ -1,6 +1,5 @@
-import { useChat, useName } from "@kodama/chat";
+import { useChat, useName, useRoomMessageEvents } from "@kodama/chat";
 import { FileAnchor, useFileLink } from "@kodama/chat/attachments";
-import { useRoomMessageEvents } from "@kodama/chat/messages";
 import type { Message, SentFile } from "@kodama/client";
 import { Empty, FileName, Link } from "@kodama/ui";
 import { useDates, useFormatSize, useT, useToday } from "@kodama/ui/i18n";

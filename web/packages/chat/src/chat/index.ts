@@ -48,3 +48,4 @@ export { offerUndo, undoLast } from "./store/undo";
 export { useCachedMessage } from "./store/useCachedMessage";
 export { useUsers } from "./store/useUsers";
 export { rememberView, resumeReading } from "./store/viewpoints";
+export { useRoomMessageEvents } from "./useRoomMessageEvents";

@@ -1,6 +1,6 @@
-import { useChat, useUsers } from "@kodama/chat";
+import { useChat, useRoomMessageEvents, useUsers } from "@kodama/chat";
 import { usePreview } from "@kodama/chat/content";
-import { routeOf, useRoomMessageEvents } from "@kodama/chat/messages";
+import { routeOf } from "@kodama/chat/messages";
 import { DueLabel, isFinished } from "@kodama/chat/tasks";
 import { type Message, type MessageRequest, mergeNewer } from "@kodama/client";
 import { Empty, Link, SegmentedControl } from "@kodama/ui";

@@ -5,4 +5,3 @@ export { routeOf } from "./navigation";
 export { canPost, managesAsMember } from "./permissions";
 export { restoreReminder, setReminder } from "./reminders";
 export { useDestinations } from "./useDestinations";
-export { useRoomMessageEvents } from "./useRoomMessageEvents";

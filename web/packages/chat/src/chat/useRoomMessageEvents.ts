@@ -1,6 +1,7 @@
 import type { Message } from "@kodama/client";
-import { useEffect, useEffectEvent } from "react";
-import { useChat } from "../../chat/context";
+import { useStableCallback } from "@kodama/ui/browser";
+import { useEffect } from "react";
+import { useChat } from "./context";
 
 /**
  * Calls the listener with each new or changed message of a room. Skips outdated states, because the
@@ -8,7 +9,7 @@ import { useChat } from "../../chat/context";
  */
 export function useRoomMessageEvents(roomId: string, listener: (message: Message) => void): void {
   const { client } = useChat();
-  const notify = useEffectEvent(listener);
+  const notify = useStableCallback(listener);
   useEffect(() => {
     const revs = new Map<string, number>();
     const follow = (message: Message) => {
